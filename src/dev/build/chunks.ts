@@ -36,6 +36,7 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/ui/components/live-timer.ts',
       'src/ui/components/paused-time.ts',
       'src/ui/components/pending-reads.ts',
+      'src/ui/components/pointer-position.ts',
       'src/ui/components/quorum/pending-decisions.ts',
       'src/ui/components/text/message-labels.ts',
       'src/narration/core/server-labels.ts',

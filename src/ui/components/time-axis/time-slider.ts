@@ -2,6 +2,7 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, useStore } from '../../store/index.ts';
+import { pointerPositionIn } from '../pointer-position.ts';
 import { MS } from '../../geometry/time-axis/units.ts';
 
 export interface TimeSlider {
@@ -73,8 +74,8 @@ export function timeSliderProps({ label, currentTime, end, positionText }: TimeS
  */
 export function useSliderDrag(onMove: (x: number, previousX: number | null) => void) {
   const previousX = useRef<number | null>(null);
-  const move = ({ clientX, currentTarget }: PointerEvent) => {
-    const x = clientX - currentTarget.getBoundingClientRect().left;
+  const move = (event: PointerEvent) => {
+    const { x } = pointerPositionIn(event);
     onMove(x, previousX.current);
     previousX.current = x;
   };

@@ -1,4 +1,5 @@
 import { useEffect, useRef, type RefObject } from 'react';
+import { pointerPositionIn } from '../../components/pointer-position.ts';
 import { actions, useStore } from '../../store/index.ts';
 
 const FOLLOW_NEWEST_ENTRIES = 0;
@@ -41,15 +42,22 @@ export function useLogScroll(
       unusedPixels -= scrolledColumns * columnPitch;
       scrollLogsTo(lastVisibleIndex + scrolledColumns, visibleColumnCount);
     });
-    listen('pointerdown', ({ button, clientX }) => {
-      if (button === PRIMARY_BUTTON)
-        drag.current = { startX: clientX, lastIndexAtStart: useStore.getState().logs.last, active: true, moved: false };
+    const xOf = ({ clientX, clientY }: PointerEvent): number =>
+      pointerPositionIn({ clientX, clientY, currentTarget: element }).x;
+    listen('pointerdown', (event) => {
+      if (event.button === PRIMARY_BUTTON)
+        drag.current = {
+          startX: xOf(event),
+          lastIndexAtStart: useStore.getState().logs.last,
+          active: true,
+          moved: false,
+        };
     });
-    listen('pointermove', ({ clientX, pointerId }) => {
+    listen('pointermove', (event) => {
       const { startX, lastIndexAtStart, active, moved } = drag.current;
-      const scrolledColumns = Math.round((clientX - startX) / columnPitch);
+      const scrolledColumns = Math.round((xOf(event) - startX) / columnPitch);
       if (!active || (scrolledColumns === 0 && !moved)) return;
-      if (!moved) element.setPointerCapture(pointerId);
+      if (!moved) element.setPointerCapture(event.pointerId);
       drag.current.moved = true;
       scrollLogsTo(lastIndexAtStart - scrolledColumns, visibleColumnCount);
     });

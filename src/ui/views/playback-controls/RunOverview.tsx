@@ -18,6 +18,7 @@ import {
 } from '../../store/viewports/timeline.ts';
 import { OverviewBars, OverviewMarks } from './overview-layers.tsx';
 import styles from './RunOverview.module.css';
+import { endsOnManualClock } from '../../store/run/position.ts';
 import { playbackText } from './text.ts';
 
 const SIZE_UNTIL_MEASURED = { width: 340, height: 44 };
@@ -32,8 +33,9 @@ const MANUAL_CLOCK_SPAN = 12_000;
 /** `future` covers the time after the recorded run. `line` and `playhead` both mark the current time. */
 const MOVING_PARTS = ['future', 'frame', 'line', 'playhead'] as const;
 
-const selectSpan = ({ recordedEnd, currentTime, isManualClock }: State) =>
-  overviewSpan(Math.max(recordedEnd.now, currentTime), isManualClock ? MANUAL_CLOCK_SPAN : undefined);
+/** Seeking must not change the span, or the playhead would land away from the pointer. */
+const selectSpan = ({ recordedEnd, currentTime, run }: State) =>
+  overviewSpan(Math.max(recordedEnd.now, currentTime), endsOnManualClock(run) ? MANUAL_CLOCK_SPAN : undefined);
 
 /**
  * An overview of the whole run, which is also the page's time slider. It shows leaders, elections, faults, violations

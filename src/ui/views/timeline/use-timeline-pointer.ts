@@ -12,6 +12,7 @@ import { commitsOf, headerMarksOf, snapshotsOf } from '../../components/timeline
 import { distance, type Point } from '../../geometry/plane.ts';
 import { useAxisPointer } from '../../components/time-axis/use-axis-pointer.ts';
 import { type AxisWheelActions, useAxisWheel } from '../../components/time-axis/use-axis-wheel.ts';
+import { pointerPositionIn } from '../../components/pointer-position.ts';
 import { placeMessages, type TimelineLayerProps } from './overlays.tsx';
 
 /** A pointer that moves this many pixels is a drag, not a click. */
@@ -137,11 +138,11 @@ export function useRowTouchScroll(rowHeight: number, onStep: (steps: number) => 
   };
   return {
     onPointerDown(event: PointerEvent) {
-      anchorY.current = event.pointerType === 'touch' ? event.clientY : null;
+      anchorY.current = event.pointerType === 'touch' ? pointerPositionIn(event).y : null;
     },
     onPointerMove(event: PointerEvent) {
       if (anchorY.current === null) return;
-      const steps = Math.trunc((anchorY.current - event.clientY) / rowHeight);
+      const steps = Math.trunc((anchorY.current - pointerPositionIn(event).y) / rowHeight);
       if (steps === 0) return;
       anchorY.current -= steps * rowHeight;
       onStep(steps);
