@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import { expect, test } from 'vitest';
 import type { LogWindowData } from './cells.ts';
-import { projectorLogColumns, projectorLogRows } from './projector.ts';
+import { projectorLogColumns, projectorLogRows, showsLogsInFull } from './projector.ts';
 import { spaceBelowCells } from './rows.ts';
 
 /** The space of the entries next to the cluster view, before the presentation is scaled up. */
@@ -13,8 +13,8 @@ function logOfLength(length: number): LogWindowData {
   return { first: 1, last: length, longestLogLength: length, entries, rows: [[], range(length)] };
 }
 
-const columnsFor = (length: number, keepsCommands = false) =>
-  projectorLogColumns(WIDTH, logOfLength(length), { ...projectorLogRows(HEIGHT, 5), keepsCommands });
+const columnsFor = (length: number, width = WIDTH) =>
+  projectorLogColumns(width, logOfLength(length), projectorLogRows(HEIGHT, 5).cellHeight);
 
 test('up to nine servers fit without scrolling, with room below the cells for the applied line', () => {
   for (const serverCount of range(1, 10)) {
@@ -29,17 +29,28 @@ test('the rows of a large cluster scroll instead of becoming too low for their t
   expect(projectorLogRows(HEIGHT, 25).cellHeight).toBeGreaterThanOrEqual(20);
 });
 
-test('a growing log first gets smaller text, and then large terms without commands', () => {
-  const [short, medium, long] = [3, 6, 9].map((length) => columnsFor(length));
+test('a growing log first gets smaller text, and then its commands below the terms', () => {
+  const [short, medium, long] = [3, 6, 8].map((length) => columnsFor(length));
   expect(short).toMatchObject({ textScale: 1.5, layout: { termsOnly: false } });
   expect(medium).toMatchObject({ textScale: 1, layout: { termsOnly: false } });
-  expect(long).toMatchObject({ textScale: 1.5, layout: { termsOnly: true } });
-  expect(long!.layout.columnCount).toBeGreaterThanOrEqual(9);
+  expect([medium!.isStacked, long!.isStacked]).toEqual([false, true]);
 });
 
-test('a log that must keep its commands scrolls, with large text', () => {
-  const { textScale, layout } = columnsFor(9, true);
-  expect(textScale).toBe(1.5);
-  expect(layout.commandOf(logOfLength(1).entries[0]!)).toBe('x=1');
-  expect(layout.columnCount).toBeLessThan(9);
+test('on a 16:9 screen, up to eight entries are whole, and a longer log keeps its commands', () => {
+  for (const length of range(1, 13)) {
+    const log = logOfLength(length);
+    const { layout } = columnsFor(length, 246);
+    expect(showsLogsInFull(layout, log)).toBe(length <= 8);
+    expect(layout.commandOf(log.entries[0]!)).toBe('x=1');
+  }
+});
+
+test('a command that is shortened to “set” is not shown in full', () => {
+  expect(showsLogsInFull(columnsFor(8, 195).layout, logOfLength(8))).toBe(false);
+});
+
+test('cells that are too low for two lines show only terms', () => {
+  const log = logOfLength(8);
+  const { layout } = projectorLogColumns(246, log, projectorLogRows(HEIGHT, 9).cellHeight);
+  expect([layout.columnCount, layout.commandOf(log.entries[0]!)]).toEqual([8, '']);
 });

@@ -1,34 +1,71 @@
 /** The rows, the columns and the text size of the log table in a presentation. All lengths are in pixels. */
-import type { LogWindowData } from './cells.ts';
-import { type LogColumns, logColumns } from './columns.ts';
+import { DIGIT_WIDTH, textWidth } from '../text-width.ts';
+import { CELL_GAP, commandTextsLongestFirst, type LogEntryData, type LogWindowData } from './cells.ts';
+import { type LogColumns, logColumns, requiredText } from './columns.ts';
 import { type LogRowLayout, centeredRow } from './rows.ts';
 
 const ROW_HEIGHT = { min: 20, max: 52, scrolling: 26 };
 const CELL_SHARE_OF_ROW = 0.76;
 /** The text grows with taller cells, so that with five servers, term numbers are about 48 px tall at 1080p. */
 const UNSCALED_CELL_HEIGHT = 24;
+/** A cell of this height has room for the command below the term. */
+const STACKED_CELL_HEIGHT = { min: 29, comfortable: 32 };
+const MIN_ROW_GAP = 7;
+export const COMMAND_FONT_SIZE = 13;
+const TERM_PADDING = 8;
+/** Logs up to this length are whole, even if their commands then don't fit. */
+const WHOLE_LOG_LENGTH = 8;
+/** Enough for a conflict, the ends of two logs, and the folds between them. */
+const FOLDED_COLUMN_COUNT = 7;
 
 /** Rows that don't fit at their minimum height scroll. */
 export function projectorLogRows(availableHeight: number, serverCount: number): LogRowLayout {
   const heightPerServer = Math.floor(availableHeight / Math.max(1, serverCount));
   const rowHeight = heightPerServer < ROW_HEIGHT.min ? ROW_HEIGHT.scrolling : Math.min(ROW_HEIGHT.max, heightPerServer);
-  return centeredRow(rowHeight, Math.round(CELL_SHARE_OF_ROW * rowHeight));
+  const minCellHeight = Math.min(STACKED_CELL_HEIGHT.comfortable, rowHeight - MIN_ROW_GAP);
+  return centeredRow(rowHeight, Math.max(minCellHeight, Math.round(CELL_SHARE_OF_ROW * rowHeight)));
 }
 
-/**
- * Shrinks the text until the entries' commands fit. If they don't fit at any size, the cells show only terms, or with
- * `keepsCommands` the logs scroll.
- */
+export interface ProjectorColumns {
+  readonly textScale: number;
+  /** Whether the command is below the term. */
+  readonly isStacked: boolean;
+  readonly layout: LogColumns;
+}
+
+/** As the logs grow, the text shrinks, then the commands move below the terms, and then the logs have to be folded. */
 export function projectorLogColumns(
   availableWidth: number,
   window: LogWindowData,
-  { cellHeight, keepsCommands }: { readonly cellHeight: number; readonly keepsCommands: boolean },
-): { readonly textScale: number; readonly layout: LogColumns } {
+  cellHeight: number,
+): ProjectorColumns {
   const largestScale = Math.max(1, cellHeight / UNSCALED_CELL_HEIGHT);
   for (const scale of [largestScale, (largestScale + 1) / 2, 1]) {
     const layout = logColumns(availableWidth, window, { commands: 'ifAllFit', scale });
-    if (!layout.termsOnly) return { textScale: scale, layout };
+    if (!layout.termsOnly) return { textScale: scale, isStacked: false, layout };
   }
-  const commands = keepsCommands ? 'always' : 'never';
-  return { textScale: largestScale, layout: logColumns(availableWidth, window, { commands, scale: largestScale }) };
+  const isStacked = cellHeight >= STACKED_CELL_HEIGHT.min;
+  return { textScale: 1, isStacked, layout: narrowColumns(availableWidth, window, isStacked) };
 }
+
+function narrowColumns(
+  availableWidth: number,
+  { entries, longestLogLength }: LogWindowData,
+  isStacked: boolean,
+): LogColumns {
+  const widthWithGap = availableWidth + CELL_GAP;
+  const widthOf = (number: number): number => String(number).length * DIGIT_WIDTH;
+  const minCellWidth = Math.max(widthOf(longestLogLength), ...entries.map(({ term }) => widthOf(term) + TERM_PADDING));
+  const wantedCount = longestLogLength <= WHOLE_LOG_LENGTH ? longestLogLength : FOLDED_COLUMN_COUNT;
+  const columnCount = Math.min(wantedCount, Math.floor(widthWithGap / (minCellWidth + CELL_GAP)));
+  const columnPitch = Math.floor(widthWithGap / columnCount);
+  const cellWidth = columnPitch - CELL_GAP;
+  const fits = (text: string): boolean => isStacked && Math.floor(textWidth(text, COMMAND_FONT_SIZE)) <= cellWidth;
+  const commandOf = (entry: LogEntryData): string => commandTextsLongestFirst(entry).find(fits) ?? '';
+  return { columnCount, columnPitch, cellWidth, termsOnly: !isStacked, commandOf };
+}
+
+/** Whether every entry has a column, and shows its command in full. */
+export const showsLogsInFull = ({ columnCount, commandOf }: LogColumns, window: LogWindowData): boolean =>
+  columnCount >= window.longestLogLength &&
+  window.entries.every((entry) => [entry.command, requiredText(entry)].filter(Boolean).includes(commandOf(entry)));

@@ -4,9 +4,9 @@
  */
 import type { Index } from '../../../raft/core/types.ts';
 import { CELL_GAP, type LogColumnLayout, type LogWindowData } from './cells.ts';
-import { type LogColumnRange, visibleIndexRange } from './table.ts';
+import { columnOf, type FoldedColumns, visibleIndexRange } from './table.ts';
 
-export interface VisibleColumns extends LogColumnRange {
+export interface VisibleColumns extends FoldedColumns {
   /** The number of columns before `first` that are merged into one block for all earlier entries. It is usually 0. */
   readonly earlierEntriesColumnCount: number;
   /** The distance from one cell to the next, in pixels. */
@@ -46,13 +46,14 @@ export function visibleColumnsWithSnapshots(
  * if they are out of view.
  */
 export function placeLogPrefix(
-  { first, last, earlierEntriesColumnCount, columnPitch }: VisibleColumns,
+  visible: VisibleColumns,
   lastIndex: Index,
   originIndex: Index,
 ): { readonly left: number; readonly width: number } | null {
+  const { first, last, earlierEntriesColumnCount, columnPitch } = visible;
   const from = first - earlierEntriesColumnCount;
   const to = earlierEntriesColumnCount > 0 ? Math.max(first - 1, Math.min(lastIndex, last)) : Math.min(lastIndex, last);
   return to < from
     ? null
-    : { left: (from - originIndex) * columnPitch, width: (to - from + 1) * columnPitch - CELL_GAP };
+    : { left: (from - originIndex) * columnPitch, width: (columnOf(visible, to) - from + 1) * columnPitch - CELL_GAP };
 }

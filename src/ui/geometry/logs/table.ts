@@ -1,5 +1,4 @@
 /** The content of a table of logs: one cell for each server and index. A window is the loaded range of indexes. */
-import { range } from 'd3';
 import type { Index, ServerId } from '../../../raft/core/types.ts';
 import type { EntryState } from '../../../design/entry-looks.ts';
 import { entryAt, entryState, type LogEntryData, type LogWindowData } from './cells.ts';
@@ -9,6 +8,18 @@ export interface LogColumnRange {
   readonly first: Index;
   readonly last: Index;
 }
+
+export interface FoldedColumns extends LogColumnRange {
+  /** A fold is a range of hidden entries, which takes only one column. */
+  readonly folds?: readonly LogColumnRange[];
+}
+
+export const foldAt = ({ folds = [] }: FoldedColumns, index: Index): LogColumnRange | undefined =>
+  folds.find(({ first, last }) => index >= first && index <= last);
+
+/** The column of an index, counted from 1. Without folds, it equals the index. */
+export const columnOf = ({ folds = [] }: FoldedColumns, index: Index): number =>
+  folds.reduce((column, { first, last }) => column - Math.max(0, Math.min(index, last) - first), index);
 
 /** `snapshot`: the index is in the server's snapshot. `missing`: the server has no entry at the index. */
 export type LogTableCell =
@@ -36,13 +47,19 @@ export const lastColumns = ({ first, last }: LogColumnRange, count: number): Log
 export const visibleIndexRange = (window: LogWindowData, columns: number): LogColumnRange =>
   lastColumns({ first: window.first, last: window.longestLogLength === 0 ? columns : window.last }, columns);
 
-export const columnIndexes = ({ first, last }: LogColumnRange): Index[] => range(first, last + 1);
+/** The index of each column. A fold has its first index. */
+export function columnIndexes(columns: FoldedColumns): Index[] {
+  const indexes: Index[] = [];
+  for (let index = columns.first; index <= columns.last; index = (foldAt(columns, index)?.last ?? index) + 1)
+    indexes.push(index);
+  return indexes;
+}
 
 /**
  * One row of the table. Without `showsAnswerSpoilers`, the cells don't reveal that an entry will be overwritten, or
  * that it is a duplicate that won't be executed.
  */
-export function logRowCells(log: LogRowSource, columns: LogColumnRange, showsAnswerSpoilers = true): LogTableCell[] {
+export function logRowCells(log: LogRowSource, columns: FoldedColumns, showsAnswerSpoilers = true): LogTableCell[] {
   return columnIndexes(columns).map((index) => {
     if (index <= log.snapshotIndex) return { index, state: 'snapshot', entry: null };
     const entry = log.entryAt(index);

@@ -1,8 +1,9 @@
+import type { ReactNode } from 'react';
 import { DIGIT_WIDTH } from '../../geometry/text-width.ts';
 import type { RovingGrid } from '../../hooks/use-roving-grid.ts';
 import { CELL_GAP, type LogColumnLayout } from '../../geometry/logs/cells.ts';
 import { formatEntryRange } from '../../../narration/index.ts';
-import { columnIndexes } from '../../geometry/logs/table.ts';
+import { columnIndexes, columnOf, foldAt } from '../../geometry/logs/table.ts';
 import styles from './LogTable.module.css';
 import type { VisibleLogs } from './use-visible-logs.ts';
 import { logsText } from './text.ts';
@@ -30,10 +31,14 @@ export function IndexRow({
   const { cellWidth } = layout;
   const { first: firstIndex, last: lastIndex, earlierEntriesColumnCount, columnPitch } = visible;
   const labelInterval = Math.ceil((String(lastIndex).length * DIGIT_WIDTH + CELL_GAP) / columnPitch);
-  const xOfIndex = (index: number) => (index - originIndex) * columnPitch;
+  const xOfIndex = (index: number) => (columnOf(visible, index) - originIndex) * columnPitch;
   // `cellProps(row, column)` places a cell in the grid for keyboard navigation. Column 0 is the row header. Entries
   // that have scrolled out of view are merged into column 1.
   const firstColumn = earlierEntriesColumnCount > 0 ? 2 : 1;
+  function labelOf(index: number): ReactNode {
+    if (foldAt(visible, index)) return logsText.ellipsis;
+    return index % labelInterval === 0 ? index : <span className="visually-hidden">{index}</span>;
+  }
   return (
     <div role="row" className={styles.indexRow}>
       <span
@@ -55,19 +60,21 @@ export function IndexRow({
           aria-label={formatEntryRange(firstIndex - 1)}
           {...cellProps(0, 1)}
         >
-          {logsText.earlierEntriesColumnHeader}
+          {logsText.ellipsis}
         </span>
       )}
-      {columnIndexes({ first: drawnFirst, last: lastIndex }).map((index) => (
+      {columnIndexes({ ...visible, first: drawnFirst }).map((index) => (
         <span
           key={index}
           role="columnheader"
           className={styles.index}
           data-last={index === lastIndex || undefined}
           style={{ left: xOfIndex(index), width: cellWidth }}
-          {...(index < firstIndex ? { 'aria-hidden': true } : cellProps(0, index - firstIndex + firstColumn))}
+          {...(index < firstIndex
+            ? { 'aria-hidden': true }
+            : cellProps(0, columnOf(visible, index) - firstIndex + firstColumn))}
         >
-          {index % labelInterval === 0 ? index : <span className="visually-hidden">{index}</span>}
+          {labelOf(index)}
         </span>
       ))}
       {numbersColumnAfterLastEntry && (

@@ -3,6 +3,7 @@ import { NO_SERVER } from '../../geometry/server-ids.ts';
 import type { LogColumns } from '../../geometry/logs/columns.ts';
 import { CELL_GAP, entryAt } from '../../geometry/logs/cells.ts';
 import type { LogRowLayout } from '../../geometry/logs/rows.ts';
+import { columnIndexes, columnOf, foldAt } from '../../geometry/logs/table.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { type RovingCell, rovingCellOf, useRovingGrid } from '../../hooks/use-roving-grid.ts';
 import { IndexRow } from './IndexRow.tsx';
@@ -40,7 +41,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const { columnCount, columnPitch } = layout;
   /** Entries that have scrolled out of view are merged into one cell at the start of the row. */
   const mergedCellCount = earlierEntriesColumnCount > 0 ? 1 : 0;
-  const cellCount = Math.max(0, last - first + 1) + mergedCellCount;
+  const cellCount = Math.max(0, columnOf(visible, last) - first + 1) + mergedCellCount;
   const view = useRef<HTMLDivElement>(null);
   useLogScroll(view, columnPitch, columnCount);
   const isFastPlayback = useStore((state) => state.playing && state.speed > 1);
@@ -51,9 +52,11 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     // Row 0 holds the log indexes, and column 0 is the row's header.
     const server = serverIds[at.row - 1];
     if (server === undefined) return;
-    const index = first + at.column - 1 - mergedCellCount;
-    const entry = index < first ? undefined : entryAt(logWindow, server, index);
-    actions.select(entry ? { kind: 'entry', server, index, term: entry.term } : { kind: 'server', server });
+    const index = columnIndexes(visible)[at.column - 1 - mergedCellCount];
+    const entry = index === undefined || foldAt(visible, index) ? undefined : entryAt(logWindow, server, index);
+    actions.select(
+      entry ? { kind: 'entry', server, index: entry.index, term: entry.term } : { kind: 'server', server },
+    );
   };
   const { activeCell, gridProps, cellProps } = useRovingGrid(
     serverIds.length + 1,
@@ -73,7 +76,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
 
   const originIndex = Math.floor(first / REBASE_INTERVAL) * REBASE_INTERVAL + 1;
   // Keep drawing the column that is sliding out of view, unless it would slide under the merged entries.
-  const drawnFirst = earlierEntriesColumnCount > 0 ? first : Math.max(logWindow.first, first - 1);
+  const drawnFirst = earlierEntriesColumnCount > 0 || visible.folds ? first : Math.max(logWindow.first, first - 1);
   const viewStart = (first - earlierEntriesColumnCount - originIndex) * columnPitch - LEFT_MARGIN;
   const rowProps = { visible, drawnFirst, originIndex, layout, rows, leader, showsApplied };
   const numbersColumnAfterLastEntry = last < columnCount;

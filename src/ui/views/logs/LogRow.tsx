@@ -6,7 +6,7 @@ import type { LogColumns } from '../../geometry/logs/columns.ts';
 import { CELL_GAP, type LogEntryData, entryAt, JOINT_ENTRY_NAMES } from '../../geometry/logs/cells.ts';
 import { configurationText, configurationKnownTo } from '../../../narration/index.ts';
 import { type State, useStore } from '../../store/index.ts';
-import { logOfServer, logRowCells } from '../../geometry/logs/table.ts';
+import { columnOf, foldAt, logOfServer, logRowCells } from '../../geometry/logs/table.ts';
 import { type LogRowLayout, spaceBelowCells } from '../../geometry/logs/rows.ts';
 import { isUnknownInViewAsMode, NO_SERVER } from '../../geometry/server-ids.ts';
 import { EntryCell, CoveredCell, MissingCell } from './cells.tsx';
@@ -59,11 +59,11 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   const { columnPitch, cellWidth } = layout;
   const isDown = status === 'down';
-  const xOfIndex = (index: number) => (index - originIndex) * columnPitch;
+  const xOfIndex = (index: number) => (columnOf(visible, index) - originIndex) * columnPitch;
   const snapshotIndex = snapshotIndexes[id] ?? 0;
   const cells = logRowCells(
     logOfServer(logWindow, id, snapshotIndex),
-    { first: drawnFirst, last },
+    { ...visible, first: drawnFirst },
     showsAnswerSpoilers,
   );
   const showsApplied = props.showsApplied && showsCommitAndApplied;
@@ -71,6 +71,8 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const pointerOffset = spaceBelowCells(rows) >= POINTER_HEIGHT ? cellWidth / 2 : cellWidth - 5;
   // Without a spare column, the pointer to the next entry goes in the margin.
   const lastPointerX = xOfIndex(first - earlierEntriesColumnCount + layout.columnCount) + 1;
+  // A commitIndex between two hidden entries is in the middle of their column.
+  const commitBarX = (xOfIndex(commitIndex) + columnPitch + xOfIndex(commitIndex + 1) - CELL_GAP) / 2;
   const tabIndexFor = (column: number) => (tabStopColumn === column ? 0 : -1);
 
   return (
@@ -97,14 +99,15 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
       />
       {cells.map(({ index, state, entry }) => {
         // Column 0 is the row header. If earlier entries are merged into one block, that block is column 1.
-        const column = index - first + (earlierEntriesColumnCount > 0 ? 2 : 1);
+        const column = columnOf(visible, index) - first + (earlierEntriesColumnCount > 0 ? 2 : 1);
         const cellProps = {
           left: xOfIndex(index),
           width: cellWidth,
           gridPosition: index < first ? '' : `${rowNumber}:${column}`,
           tabIndex: tabIndexFor(column),
         };
-        const applied = index > lastApplied || !showsApplied ? 'no' : isDown ? 'beforeCrash' : 'yes';
+        const fold = foldAt(visible, index);
+        const applied = (fold?.last ?? index) > lastApplied || !showsApplied ? 'no' : isDown ? 'beforeCrash' : 'yes';
         const styleProps = {
           ...({ applied, isHighlighted: entryHighlights.includes(`highlighted ${index}`) } as const),
           selected:
@@ -121,6 +124,16 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
               {...cellProps}
               {...styleProps}
               accessibleName={logsText.compactedEntry(index, id, snapshotIndex)}
+            />
+          );
+        if (fold && index <= progress.lastIndex)
+          return (
+            <CoveredCell
+              key={index}
+              {...cellProps}
+              applied={applied}
+              accessibleName={logsText.hiddenRange(index, Math.min(fold.last, progress.lastIndex))}
+              text={logsText.ellipsis + (progress.lastIndex <= fold.last ? progress.lastIndex : '')}
             />
           );
         if (!entry)
@@ -153,7 +166,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
           className={styles.bar}
           data-hollow={isDown || undefined}
           data-danger={isCommitUnsafe || undefined}
-          style={{ left: xOfIndex(commitIndex + 1) - CELL_GAP / 2 }}
+          style={{ left: commitBarX }}
         />
       )}
       {matchIndex >= first && matchIndex <= last && (

@@ -1,25 +1,52 @@
-import { range } from 'd3';
+import { range, sum } from 'd3';
 import { type CSSProperties, memo, useMemo, useRef } from 'react';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
 import { useSize } from '../../hooks/use-size.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
-import { projectorLogColumns, projectorLogRows } from '../../geometry/logs/projector.ts';
+import {
+  COMMAND_FONT_SIZE,
+  type ProjectorColumns,
+  projectorLogColumns,
+  projectorLogRows,
+  showsLogsInFull,
+} from '../../geometry/logs/projector.ts';
+import { foldLogs } from '../../geometry/logs/folds.ts';
+import type { LogRowLayout } from '../../geometry/logs/rows.ts';
+import { useStableResult } from '../../hooks/use-stable-result.ts';
+import { type LogWindow, useStore } from '../../store/index.ts';
 import { LogLegend } from './LogLegend.tsx';
-import { useVisibleLogs } from './use-visible-logs.ts';
+import { selectSnapshots } from './use-visible-logs.ts';
 import styles from './ProjectorLogs.module.css';
 import { logsText } from './text.ts';
 import { LogTable } from './LogTable.tsx';
-import { useSideColumn } from './side-column.ts';
+import { type SideColumn, useSideColumn } from './side-column.ts';
 
 /** All lengths are in pixels. This size is assumed until the table's space has been measured. */
 const DEFAULT_SIZE = { width: 500, height: 268 };
+const DEFAULT_FOOTER_SIZE = { width: 500, height: 56 };
 const HEADER_HEIGHT = 22;
 const ROW_LABEL_WIDTH = 66;
 const MARGIN = 7;
 const LABEL_FONT_SIZE = 15;
 const TERM_FONT_SIZE = 17;
-const COMMAND_FONT_SIZE = 13;
 const MIN_ENTRIES_WIDTH = 60;
+
+interface TableLayout extends ProjectorColumns {
+  readonly sideColumn: SideColumn | null;
+  readonly availableWidth: number;
+  readonly rows: LogRowLayout;
+}
+
+function layOutTable(
+  width: number,
+  rows: LogRowLayout,
+  logWindow: LogWindow,
+  sideColumn: SideColumn | null,
+): TableLayout {
+  const availableWidth = Math.max(MIN_ENTRIES_WIDTH, width - ROW_LABEL_WIDTH - MARGIN - (sideColumn?.width ?? 0));
+  const columns = projectorLogColumns(availableWidth, logWindow, rows.cellHeight);
+  return { ...columns, sideColumn, availableWidth, rows: { ...rows, showsCommandBelowTerm: columns.isStacked } };
+}
 
 /** The logs in the projector view, sized to be readable from the back of a classroom. */
 export const ProjectorLogs = memo(function ProjectorLogs() {
@@ -27,17 +54,32 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
   const { width, height } = useSize(scroller, DEFAULT_SIZE);
   const { serverCount, logs: logWindow } = useStoreFields('serverCount', 'logs');
   const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
-  const sideColumn = useSideColumn(LABEL_FONT_SIZE);
-  // If the side column shows the state machines, the entries keep their commands, which explain the values there.
-  const keepsCommands = sideColumn?.kind === 'stateMachine';
-  const availableWidth = Math.max(MIN_ENTRIES_WIDTH, width - ROW_LABEL_WIDTH - MARGIN - (sideColumn?.width ?? 0));
-  const rows = useMemo(() => projectorLogRows(height - HEADER_HEIGHT, serverCount), [height, serverCount]);
-  const { cellHeight } = rows;
-  const { textScale, layout } = useMemo(
-    () => projectorLogColumns(availableWidth, logWindow, { cellHeight, keepsCommands }),
-    [availableWidth, logWindow, cellHeight, keepsCommands],
+  const footer = useRef<HTMLDivElement>(null);
+  // The legend depends on the cells, and their height on the legend. A footer that only grows can't flicker.
+  const { height: footerHeight } = useSize(footer, DEFAULT_FOOTER_SIZE);
+  const isEmpty = logWindow.longestLogLength === 0;
+  const wantedSideColumn = useSideColumn(LABEL_FONT_SIZE);
+  const snapshotIndexes = useStore(useStableResult(selectSnapshots));
+  const { sideColumn, availableWidth, rows, textScale, layout } = useMemo(() => {
+    const rowLayout = projectorLogRows(height - HEADER_HEIGHT, serverCount);
+    const table = layOutTable(width, rowLayout, logWindow, wantedSideColumn);
+    // The entries matter more than the state machines' values, which follow from them.
+    const needsRoom = wantedSideColumn?.kind === 'stateMachine' && !showsLogsInFull(table.layout, logWindow);
+    return needsRoom ? layOutTable(width, rowLayout, logWindow, null) : table;
+  }, [width, height, serverCount, logWindow, wantedSideColumn]);
+  const visibleLogs = useMemo(
+    () => ({
+      ...foldLogs(logWindow, layout.columnCount, snapshotIndexes),
+      logWindow,
+      snapshotIndexes,
+      fontSize: COMMAND_FONT_SIZE * textScale,
+      earlierEntriesColumnCount: 0,
+      columnPitch: layout.columnPitch,
+    }),
+    [logWindow, layout, snapshotIndexes, textScale],
   );
-  const visibleLogs = useVisibleLogs(logWindow, layout, COMMAND_FONT_SIZE * textScale);
+  const hiddenCount =
+    sum(visibleLogs.folds, ({ first, last }) => last - first + 1) + logWindow.longestLogLength - logWindow.last;
   const fontSizes = {
     '--term-size': `${TERM_FONT_SIZE * textScale}px`,
     '--command-size': `${COMMAND_FONT_SIZE * textScale}px`,
@@ -59,18 +101,24 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
           left={ROW_LABEL_WIDTH}
         />
       </div>
-      <div className={styles.footer}>
-        {logWindow.longestLogLength === 0 ? (
+      <div ref={footer} className={styles.footer} style={isEmpty ? undefined : { minHeight: footerHeight }}>
+        {isEmpty ? (
           logsText.empty
         ) : (
-          <LogLegend
-            visible={visibleLogs}
-            layout={layout}
-            serverIds={serverIds}
-            leader={NO_SERVER}
-            showsApplied
-            form="minimal"
-          />
+          <>
+            <p className={styles.notes}>
+              {logsText.termHint}
+              {hiddenCount > 0 && <b>{logsText.hiddenCount(hiddenCount)}</b>}
+            </p>
+            <LogLegend
+              visible={visibleLogs}
+              layout={layout}
+              serverIds={serverIds}
+              leader={NO_SERVER}
+              showsApplied
+              form="minimal"
+            />
+          </>
         )}
       </div>
     </section>

@@ -66,7 +66,10 @@ export const EntryCell = memo(function EntryCell(props: EntryCellProps) {
   );
 });
 
-interface CoveredProps extends GridCellProps, Partial<Pick<EntryCellProps, 'applied' | 'selected' | 'isHighlighted'>> {}
+interface CoveredProps extends GridCellProps, Partial<Pick<EntryCellProps, 'applied' | 'selected' | 'isHighlighted'>> {
+  /** Stands for folded entries, which have no block. */
+  readonly text?: string;
+}
 
 /** A transparent cell for entries in a snapshot or scrolled out of view. `LogPrefix` draws the block under it. */
 export const CoveredCell = memo(function CoveredCell(props: CoveredProps) {
@@ -79,7 +82,7 @@ export const CoveredCell = memo(function CoveredCell(props: CoveredProps) {
       data-state="covered"
       data-applied={applied}
     >
-      <span className={styles.box} aria-hidden="true" />
+      <span className={styles.box} aria-hidden="true" data-text={props.text} />
     </div>
   );
 });

@@ -3,6 +3,7 @@ import { useStableResult } from '../../hooks/use-stable-result.ts';
 import { findIncomingSnapshot } from '../../components/incoming-snapshot.ts';
 import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import { placeLogPrefix } from '../../geometry/logs/snapshots.ts';
+import { foldAt } from '../../geometry/logs/table.ts';
 import { formatEntryRange } from '../../../narration/index.ts';
 import { textWidth } from '../../geometry/text-width.ts';
 import { type State, useStore } from '../../store/index.ts';
@@ -52,12 +53,16 @@ export function LogPrefix({
   const { first: firstVisibleIndex, earlierEntriesColumnCount } = visible;
   const { lastIndex, lastApplied, status } = progress;
   const block = snapshotIndex > 0 ? placeLogPrefix(visible, snapshotIndex, originIndex) : null;
+  // One column is too narrow for a range of indexes.
+  const isInFirstFold = foldAt(visible, snapshotIndex)?.first === 1;
   // The block is hidden from screen readers, which read the transparent cells on top of it instead.
   const snapshot = block && (
     <span className={styles.block} style={block} aria-hidden="true">
       <EntryBox
         look="snapshot"
-        command={snapshotBlockText(snapshotIndex, block.width, visible.fontSize).text}
+        command={
+          isInFirstFold ? logsText.ellipsis : snapshotBlockText(snapshotIndex, block.width, visible.fontSize).text
+        }
         width={block.width}
         height={height}
       />

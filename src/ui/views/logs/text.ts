@@ -28,6 +28,9 @@ export const logsText = {
   grid: 'Logs of all servers',
   index: 'Index',
   entryFormatHint: 'Each entry shows its term and command',
+  termHint: 'Bold number: entry’s term',
+  hiddenCount: (count: number) => `… ${pluralize(count, 'entry', 'entries')} hidden`,
+  hiddenRange: (first: number, last: number) => `Entries ${first} to ${last}, hidden`,
   committedButUnknownNote: (index: number) => `Entry ${index} is committed, but no server knows that yet`,
   branch: (id: number) => `Branch ${id}`,
   showCommands: 'Show commands',
@@ -59,7 +62,7 @@ export const logsText = {
   inSnapshot: (lastIndex: number) => `${entriesUpTo(lastIndex)}, in a snapshot.`,
   compactedEntry: (index: number, id: number, lastIndex: number) =>
     `Entry ${index} on S${id}, in a snapshot of ${entriesUpTo(lastIndex).toLowerCase()}.`,
-  earlierEntriesColumnHeader: '…',
+  ellipsis: '…',
   earlierEntries: (lastIndex: number, id: number) => `${entriesUpTo(lastIndex)} on S${id}, scrolled out of view.`,
   noEarlierEntries: (id: number) => `S${id} has no earlier entries.`,
   incomingSnapshot: ({ lastIncludedIndex: lastIndex, receivedChunks, totalChunks }: IncomingSnapshot) =>

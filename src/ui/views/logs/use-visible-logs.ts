@@ -20,7 +20,7 @@ const DEFAULT_FONT_SIZE = 13;
 /** The width that a snapshot's index range needs, as a multiple of the font size. */
 const SNAPSHOT_LABEL_WIDTH = 6.8;
 
-const selectSnapshots = ({ servers }: State): readonly number[] =>
+export const selectSnapshots = ({ servers }: State): readonly number[] =>
   Array.from(servers, (server) => server?.snapshotIndex ?? 0);
 
 /** Chooses the columns to show, and reserves enough pixels for the label of a snapshot. */
