@@ -13,6 +13,8 @@ export interface ClientPlacement extends Box {
    * because a message could then be mistaken for a neighboring client's.
    */
   readonly messageAnchor?: Point;
+  /** The number of clients, if they all share this place. `id` is then the one whose status is shown. */
+  readonly sharedBy?: number;
 }
 
 interface ClientSurroundings {
@@ -36,7 +38,7 @@ const SIZES: readonly Size[] = [
   { width: 52, height: 24, statusLineCount: 0 },
 ];
 /** More clients than this go in a list, because the servers' labels need the other corners. */
-const MAX_CORNER_CLIENTS = 2;
+export const MAX_CORNER_CLIENTS = 2;
 const MARGIN = 6;
 /** A view that is at least this tall can afford a gap between its clients and the headline above it. */
 const MIN_HEIGHT_FOR_TOP_GAP = 340;

@@ -2,6 +2,8 @@ import styles from './glyphs.module.css';
 
 interface ClientShapeProps {
   readonly id: number;
+  /** Replaces a name of one line. */
+  readonly label?: string | undefined;
   readonly width: number;
   readonly height: number;
   readonly fontSize: number;
@@ -19,8 +21,8 @@ const BASELINE_OFFSET_EM = 0.35;
  * Draws a client, centered on (0, 0). Servers are colored by term, but a client has none, so it has the color of text.
  * A small client is labeled only "C1".
  */
-export function ClientShape({ id, width, height, fontSize }: ClientShapeProps) {
-  const fullName = width >= FULL_NAME_WIDTH * fontSize ? `Client C${id}` : `C${id}`;
+export function ClientShape({ id, label, width, height, fontSize }: ClientShapeProps) {
+  const fullName = label ?? (width >= FULL_NAME_WIDTH * fontSize ? `Client C${id}` : `C${id}`);
   const lines = height >= TWO_LINES_HEIGHT * fontSize ? ['Client', `C${id}`] : [fullName];
   return (
     <g fontSize={fontSize} textAnchor="middle">

@@ -9,6 +9,7 @@ export const clusterText = {
   cluster: 'Cluster',
   keyboardTargetsLabel: 'Servers and messages',
   responseFrom: (server: number) => [`response from S${server}`, `from S${server}`],
+  clientCount: (count: number) => [`${count} clients`, `C1–${count}`],
   noResponseYet: ['no response yet', 'waiting'],
   viewingAs: (id: number) => `Viewing as S${id}`,
   showEverything: 'Show everything',

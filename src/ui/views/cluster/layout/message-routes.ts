@@ -30,7 +30,7 @@ export function routeBetween(
   { from, to, fate, duplicate, client: clientId = 1 }: RouteEnds,
   clusterLayout: ClusterViewLayout,
 ): MessageRoute | null {
-  const client = clusterLayout.clients.find(({ id }) => id === clientId);
+  const client = clusterLayout.clients.find(({ id, sharedBy }) => id === clientId || sharedBy !== undefined);
   const start = endpointPosition(from, to, clusterLayout, client);
   const end = endpointPosition(to, from, clusterLayout, client);
   if (!start || !end) return null;

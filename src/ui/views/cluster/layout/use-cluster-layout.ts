@@ -6,6 +6,7 @@ import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { type ServerState, type State, useStore } from '../../../store/index.ts';
 import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { MAX_LABELED_SERVERS } from '../../../geometry/cluster/ring.ts';
+import { selectClientInSharedPlace } from './shared-clients.ts';
 import { isCompactWidth, layOutClusterView, type ClusterViewLayout, type ToolbarForm } from './cluster-layout.ts';
 
 interface ClusterViewLayoutOptions {
@@ -38,7 +39,9 @@ export function useClusterLayout(options: ClusterViewLayoutOptions): ClusterView
   const candidates = useStore(
     useStableResult(({ servers }) => labeledServers.filter((id) => !presenting && isCandidate(servers[id]))),
   );
-  return useMemo(
+  const shownClient = useStore((state) => selectClientInSharedPlace(state, clientCount));
+  const clientPlaceCount = shownClient === null ? clientCount : 1;
+  const layout = useMemo(
     () =>
       layOutClusterView({
         width,
@@ -50,7 +53,7 @@ export function useClusterLayout(options: ClusterViewLayoutOptions): ClusterView
         labeledServers,
         candidates,
         toolbar,
-        clientCount,
+        clientCount: clientPlaceCount,
         showsClientNumbers,
         showsDetails: showsDetailedLabels,
         groups: groups.map(({ servers }) => servers),
@@ -66,12 +69,19 @@ export function useClusterLayout(options: ClusterViewLayoutOptions): ClusterView
       labeledServers,
       candidates,
       toolbar,
-      clientCount,
+      clientPlaceCount,
       showsClientNumbers,
       showsDetailedLabels,
       groups,
     ],
   );
+  return useMemo(() => {
+    if (shownClient === null) return layout;
+    return {
+      ...layout,
+      clients: layout.clients.map((place) => ({ ...place, id: shownClient, sharedBy: clientCount })),
+    };
+  }, [layout, shownClient, clientCount]);
 }
 
 /** Returns the servers that get a label if there is no room for all labels. */

@@ -50,7 +50,7 @@ export const Clients = memo(function Clients({ clusterLayout, selectedClientId, 
   const isSingleClient = !useStore(selectClientsAreNumbered);
   const linearizabilityConflict = useStore(selectLinearizabilityConflict);
   return clusterLayout.clients.map((placement) => {
-    const { id, nameBox } = placement;
+    const { id, nameBox, sharedBy } = placement;
     const operation = isDimmed ? undefined : selectLatestOperation({ clientOperations, run }, id);
     const wrongResponse = wrongResponseLine(linearizabilityConflict, operation);
     const isWrong = wrongResponse !== undefined;
@@ -67,7 +67,13 @@ export const Clients = memo(function Clients({ clusterLayout, selectedClientId, 
         data-outside-viewpoint={isDimmed || undefined}
       >
         <g transform={`translate(${x} ${y})`}>
-          <ClientShape id={id} width={width} height={height} fontSize={NAME_FONT_SIZE} />
+          <ClientShape
+            id={id}
+            label={sharedBy ? firstThatFits(clusterText.clientCount(sharedBy), width, NAME_FONT_SIZE) : undefined}
+            width={width}
+            height={height}
+            fontSize={NAME_FONT_SIZE}
+          />
         </g>
         {selectedClientId === id && (
           <rect
@@ -89,7 +95,7 @@ export const Clients = memo(function Clients({ clusterLayout, selectedClientId, 
           <StatusLines
             placement={placement}
             lines={[
-              clientStatusLine(operation),
+              clientStatusLine(operation).map((text) => (sharedBy ? `C${id} ${text}` : text)),
               wrongResponse ?? (isSingleClient ? [] : responseSourceTexts(operation)),
             ]}
             hidesStatusInQuestion={isSingleClient}

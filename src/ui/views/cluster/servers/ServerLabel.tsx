@@ -38,6 +38,8 @@ const MIN_FONT_SIZE = 13;
 /** The distance from the top of a line to its text baseline, as a fraction of the line height. */
 const BASELINE_FRACTION = 0.74;
 
+export const statusFontSize = (fontScale: number): number => Math.max(MIN_FONT_SIZE, STATUS_FONT_SIZE * fontScale);
+
 /** Draws one line of a label, given the y of the line's top. */
 type Row = (top: number) => ReactNode;
 /** Reserves a line for the second row of a tally. */
@@ -65,7 +67,7 @@ function rowsOf(props: LabelProps): readonly Row[] {
   const { slot, fontScale, roleVariants, statusVariants, hidesStatusInQuestion, term, viewWidth } = props;
   const { secondStatusVariants = '', hintVariants = '', tallyRows = [], isPreVote = false } = props;
   const roleSize = ROLE_FONT_SIZE * fontScale;
-  const statusSize = Math.max(MIN_FONT_SIZE, STATUS_FONT_SIZE * fontScale);
+  const statusSize = statusFontSize(fontScale);
   const longestThatFits = (variants: string, size = statusSize, isBold = false) =>
     firstThatFits(variants.split('\n'), slot.right - slot.left, size, isBold);
   // A role or a tally is drawn even if it is wider than the slot, so it may have to move into the view.

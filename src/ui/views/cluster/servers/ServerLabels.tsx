@@ -6,8 +6,9 @@ import { selectCanRevealOutcome } from '../../../components/question/lesson-sele
 import { useStore } from '../../../store/index.ts';
 import { NO_SERVER, isUnknownInViewAsMode } from '../../../geometry/server-ids.ts';
 import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
-import { ServerLabel } from './ServerLabel.tsx';
+import { ServerLabel, statusFontSize } from './ServerLabel.tsx';
 import { isStaleLeader, type DisplayedCluster, roleLabels, serverStatusLines } from './status-lines.ts';
+import { type StatusLine, uniformStatus } from './uniform-status.ts';
 import type { ServerPerspective } from './use-server-perspective.ts';
 import { voteTallyRows } from './VoteTally.tsx';
 import { clusterText } from '../text.ts';
@@ -29,9 +30,28 @@ export function ServerLabels({ clusterLayout, cluster, perspective, replyCounts,
   // Only leader leases need the time. Without leases, the constant 0 avoids a render whenever the clock advances.
   const now = useStore(({ currentTime, network }) => (network.options.leases ? currentTime : 0));
 
-  return cluster.servers.slice(1).map((server) => {
+  const isPresenting = useStore((state) => state.presenting);
+
+  const labels = cluster.servers.slice(1).map((server) => {
+    const slot = labelSlots[server.id]!;
+    const tallyRows = voteTallyRows(server, cluster);
+    const statusLineCount = slot.lineCount - 1 - tallyRows.length;
+    const lines = serverStatusLines(server, cluster, {
+      now,
+      lineCount: statusLineCount === 2 ? 2 : 1,
+      recentReplyCount: replyCounts[server.id],
+      omitsRoutine: !showsDetails,
+    }).map((variants, i) => ({ variants, width: i < statusLineCount ? slot.right - slot.left : 0 }));
+    return { server, slot, tallyRows, lines };
+  });
+  const allLines = labels.flatMap(({ lines }) => lines);
+  const variantsOf = (line: StatusLine): string =>
+    isPresenting && viewpointServer === NO_SERVER
+      ? uniformStatus(line, allLines, statusFontSize(fontScale))
+      : line.variants.join('\n');
+
+  return labels.map(({ server, slot, tallyRows, lines }) => {
     const { id, role, currentTerm } = server;
-    const slot = labelSlots[id]!;
     const sharedProps = {
       slot,
       fontScale,
@@ -50,14 +70,6 @@ export function ServerLabels({ clusterLayout, cluster, perspective, replyCounts,
         />
       );
     }
-    const tallyRows = voteTallyRows(server, cluster);
-    const lineCount = slot.lineCount === 3 && tallyRows.length === 0 ? 2 : 1;
-    const [firstLineVariants, secondLineVariants] = serverStatusLines(server, cluster, {
-      now,
-      lineCount,
-      recentReplyCount: replyCounts[id],
-      omitsRoutine: !showsDetails,
-    });
     // Don't call a leader stale when viewing as one server, which can't know that, or when it could spoil an answer.
     const showsStaleLabel =
       !showsDetails && showsAnswerSpoilers && viewpointServer === NO_SERVER && isStaleLeader(server, cluster);
@@ -68,8 +80,8 @@ export function ServerLabels({ clusterLayout, cluster, perspective, replyCounts,
         roleVariants={[...(showsStaleLabel ? [clusterText.staleLeader] : []), ...roleLabels(server, cluster)].join(
           '\n',
         )}
-        statusVariants={firstLineVariants.join('\n')}
-        secondStatusVariants={secondLineVariants.join('\n')}
+        statusVariants={variantsOf(lines[0]!)}
+        secondStatusVariants={variantsOf(lines[1]!)}
         hintVariants={id === hintedLeader ? hintVariants().join('\n') : ''}
         tallyRows={tallyRows.length > 0 ? tallyRows : undefined}
         isDown={server.status === 'down'}
