@@ -54,3 +54,10 @@ test('a pill is in the middle of its route, unless it covers another route too, 
   for (const pill of placePills(oppositeMessages(26), []))
     expect([pill!.fraction <= 0.3, pill!.coversOtherRoute]).toEqual([true, true]);
 });
+
+test('a crowded pill moves off center to keep its direction, but stays on its route', () => {
+  const route = pointsAlong({ x: 0, y: 0 }, { x: 0, y: 60 });
+  const [pill] = placePills([{ route, name: 'AppendEntries', ends: 'S1→S2' }], [{ x: -110, y: 30, radius: 40 }]);
+  expect(pill!.ends).toBe('S1→S2');
+  expect(route.some((point) => distanceToBox(point, pill!.box) === 0)).toBe(true);
+});

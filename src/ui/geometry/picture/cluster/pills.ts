@@ -1,5 +1,5 @@
 /** Places the pills: the buttons that stand for the messages that wait on a stage's links. */
-import { least, sum } from 'd3';
+import { cross, least, sum } from 'd3';
 import { type Box, boxAround, boxContains, distanceToBox, insetBox, isInBox } from '../../plane.ts';
 import { lineWidth, MIN_TEXT_SIZE } from '../text.ts';
 import { type Disc, pointOnRoute, type Route } from './routes.ts';
@@ -22,6 +22,8 @@ const FRACTIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
 const GAP = 8;
 /** Two pills on a level link fit above each other, if each moves this share of its height off its route. */
 const SHIFT_SHARE = 0.4;
+/** To keep its direction, a crowded pill may also move by these shares of its width. It still lies on its route. */
+const SIDEWAYS_SHARES = [0, 0.15, -0.15, 0.3, -0.3];
 
 type PillText = Pick<Pill, 'name' | 'ends'>;
 
@@ -49,18 +51,23 @@ export function placePills(
     const coversRoute = (box: Box): boolean =>
       messages.some(({ route }, j) => j !== i && route.some((point) => isInBox(point, box)));
     const size = { width: pillWidth(name, ends), height: name ? PILL.twoLineHeight : PILL.height };
-    const placesAt = (shift: number): readonly Pill[] =>
+    const placesAt = (shift: number, sideways = 0): readonly Pill[] =>
       FRACTIONS.map((fraction) => {
         const { x, y } = pointOnRoute(messages[i]!.route, fraction);
-        const box = boxAround({ x, y: y + shift * size.height }, size);
+        const box = boxAround({ x: x + sideways * size.width, y: y + shift * size.height }, size);
         return { fraction, name, ends, box, coversOtherRoute: coversRoute(box) };
       });
     const centered = placesAt(0);
     const sharesLink = centered.every(({ coversOtherRoute }) => coversOtherRoute);
     const candidates = sharesLink ? [...centered, ...placesAt(SHIFT_SHARE), ...placesAt(-SHIFT_SHARE)] : centered;
+    const lacksRoomForEnds = ends !== '' && name === '' && candidates.every((candidate) => overlapOf(candidate) > 0);
+    const offCenter = lacksRoomForEnds ? cross([0, SHIFT_SHARE, -SHIFT_SHARE], SIDEWAYS_SHARES, placesAt).flat() : [];
     // A pill on another message's route could be mistaken for that message, so it stays nearer to its sender.
     const ambiguityOf = (pill: Pill): number => (pill.coversOtherRoute ? 1 + Math.abs(pill.fraction - 0.25) : 0);
-    const pill = least(candidates, (candidate) => 1000 * overlapOf(candidate) + ambiguityOf(candidate))!;
+    const pill = least(
+      [...candidates, ...offCenter],
+      (candidate) => 1000 * overlapOf(candidate) + ambiguityOf(candidate),
+    )!;
     return { pill, overlap: overlapOf(pill) };
   }
   function enlarge(smaller: readonly (Pill | null)[], textOf: (message: PillText) => PillText): (Pill | null)[] {
