@@ -77,3 +77,49 @@ test('a lecturer plays a new cluster with only the buttons, and returns to the s
   await click('Back to the slide');
   await expect(page.locator('[data-slide="late-message/question"]')).toBeVisible();
 });
+
+test('pending writes leave the ring and the logs readable, and the slider follows the pointer', async ({ page }) => {
+  const presentation = new Presentation(page);
+  const { root } = presentation;
+  const click = (name: string | RegExp) => presentation.button(name).first().click();
+  const logs = root.getByRole('region', { name: 'Logs' });
+  async function write(...values: number[]): Promise<void> {
+    for (const value of values) {
+      await click('Client write');
+      await expect(logs).toContainText(`x=${value}`);
+    }
+  }
+  await page.goto('./#teach');
+  await page.getByRole('button', { name: /^Present Class 1/ }).click();
+  for (const name of [/Each write becomes an entry/, 'What if…?', /^Partition/, /^S1, /]) await click(name);
+  await expect(root.getByText('Select more servers, or choose Separate.')).toBeVisible();
+  await click('Separate S1');
+
+  await test.step('clients share one place, and a long log says what it hides', async () => {
+    await write(2);
+    const place = await presentation.button(/^S3, /).boundingBox();
+    await write(3, 4, 5, 6, 7, 8);
+    await expect(root.getByText(/^\d clients$/)).toBeVisible();
+    expect(await presentation.button(/^S3, /).boundingBox()).toEqual(place);
+    await expect(logs.getByRole('gridcell', { name: /Entry \d on S1/ })).toHaveCount(8);
+    await expect(logs).not.toContainText('hidden');
+    await write(9);
+    await expect(logs).toContainText('3 entries hidden');
+    await expect(logs.getByRole('gridcell', { name: /Entry 1 on S3/ })).toBeVisible();
+    await expectAccessible(page);
+  });
+
+  await test.step('a press and a drag put the playhead under the pointer, and the header says so', async () => {
+    await expect(root.getByText(/^Rewound to/)).toBeHidden();
+    const slider = root.getByRole('slider');
+    const { x, y, height } = (await slider.boundingBox())!;
+    const playheadX = async () => (await slider.locator('[data-now]').boundingBox())!.x - x;
+    await page.mouse.move(x + 100, y + height / 2);
+    await page.mouse.down();
+    await expect.poll(playheadX).toBeCloseTo(100, -1);
+    await page.mouse.move(x + 60, y + height / 2);
+    await expect.poll(playheadX).toBeCloseTo(60, -1);
+    await page.mouse.up();
+    await expect(root.getByText(/^Rewound to/)).toBeVisible();
+  });
+});

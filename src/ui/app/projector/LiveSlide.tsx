@@ -8,7 +8,7 @@ import { shownText } from '../../kit/jsx/shown-text.ts';
 import { useStore } from '../../store/index.ts';
 import { ClusterView } from '../../views/cluster/ClusterView.tsx';
 import { ProjectorLogs } from '../../views/logs/ProjectorLogs.tsx';
-import { firstSentenceOf, selectLiveHeadline } from '../../views/projector/live-headline.ts';
+import { firstSentenceOf, selectLiveHeadline, selectRewindNotice } from '../../views/projector/live-headline.ts';
 import { selectProjectorShowsLogs } from '../../views/projector/logs-visibility.ts';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
 import { LiveControls } from './LiveControls.tsx';
@@ -50,14 +50,16 @@ export function LiveSlide({ size, controls }: Props): ReactNode {
 function LiveHeader(props: Props): ReactNode {
   const { text, detail, isViolation } = useStore(useStableResult(selectLiveHeadline));
   const warning = useStore((state) => disabledRulesSummary(state.disabledRules));
+  const notice = useStore(selectRewindNotice);
   const sentence = shownText(firstSentenceOf(detail));
   return (
     <SlideHeader
       {...props}
       isViolation={isViolation}
       headline={shownText(text)}
+      runChangeNotice={notice}
       warning={warning}
-      detailsLongestFirst={[fitsBelowHeadline(warning, sentence, props.size) ? sentence : '']}
+      detailsLongestFirst={[fitsBelowHeadline(warning, sentence, props.size, notice) ? sentence : '']}
     />
   );
 }

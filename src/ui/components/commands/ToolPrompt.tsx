@@ -47,8 +47,10 @@ export function ToolPrompt({ tool, canDraw }: Props): ReactNode {
             toolText.prompts[tool]
           )
         ) : isPartition ? (
-          // The button names the side, and may need all of the room.
-          <span className="visually-hidden">{toolText.separate(side)}</span>
+          <>
+            <span className={styles.nextStep}>{toolText.finishPartition}</span>
+            <span className="visually-hidden">{toolText.separate(side)}</span>
+          </>
         ) : (
           toolText.otherEnd(side[0]!)
         )}

@@ -21,6 +21,7 @@ export const toolText = {
     partition: 'Select the servers of one side.',
   },
   drawPartition: 'Select the servers of one side, or draw a line.',
+  finishPartition: 'Select more servers, or choose Separate.',
   otherEnd: (server: number) => `Select the server at the other end of S${server}’s link.`,
   cancel: 'Cancel',
   separate: (side: readonly number[]) => `Separate ${serverNames(side)}`.trim(),

@@ -8,7 +8,7 @@ import { SlideText } from './SlideText.tsx';
 interface Props {
   readonly size: ElementSize;
   readonly headline: string;
-  /** A tag at the start of the second line, which says that the slide shows a different run than the previous one. */
+  /** A tag at the start of the second line, which says that the slide shows a different run or an earlier time. */
   readonly runChangeNotice?: string;
   /** The bold start of the second line's text, such as a violated property. */
   readonly warning?: string;
@@ -43,10 +43,13 @@ export function headerHeightOf(headline: string, size: ElementSize): number {
   return Math.max(HEADER_HEIGHT[form], HEIGHT_WITHOUT_HEADLINE + lineCount * WRAPPED_HEADLINE_SIZE * LINE_HEIGHT);
 }
 
+const noticeWidthOf = (notice: string): number =>
+  notice === '' ? 0 : RUN_NOTICE_FRAME_WIDTH + slideTextWidth(notice, MIN_TEXT_SIZE, IS_BOLD);
+
 /** Whether a warning and a detail take at most two lines in a header with controls. */
-export function fitsBelowHeadline(warning: string, detail: string, size: ElementSize): boolean {
+export function fitsBelowHeadline(warning: string, detail: string, size: ElementSize, notice = ''): boolean {
   const form = slideFormOf(size);
-  const width = size.width - 2 * MARGIN[form] - (form === 'narrow' ? 0 : CONTROLS_WIDTH);
+  const width = size.width - 2 * MARGIN[form] - (form === 'narrow' ? 0 : CONTROLS_WIDTH) - noticeWidthOf(notice);
   return (
     countLines([{ text: warning && warning + SEPARATOR, isBold: true }, { text: detail }], width, MIN_TEXT_SIZE) <= 2
   );
@@ -66,11 +69,9 @@ export function SlideHeader({
   const form = slideFormOf(size);
   const isNarrow = form === 'narrow';
   const width = size.width - 2 * MARGIN[form] - (controls && !isNarrow ? CONTROLS_WIDTH : 0);
-  const noticeWidth =
-    runChangeNotice === '' ? 0 : RUN_NOTICE_FRAME_WIDTH + slideTextWidth(runChangeNotice, MIN_TEXT_SIZE, IS_BOLD);
   const detailWidth =
     width -
-    noticeWidth -
+    noticeWidthOf(runChangeNotice) -
     (status ? STATUS_WIDTH : 0) -
     slideTextWidth(warning && warning + SEPARATOR, MIN_TEXT_SIZE, IS_BOLD);
   const detail =

@@ -86,11 +86,12 @@ export function createRunUntilSearch({ store, notices, player }: Dependencies) {
     direction: 1 | -1,
     label: string,
     notFoundText: string,
-  ): Promise<void> {
+  ): Promise<boolean> {
     const isGoalMet = await find(label, { type: 'findEvent', goal, direction }, EVENT_SEARCH_RANGE);
     if (isGoalMet === true) selectFound({ replacesAnySelection: false });
     if (isGoalMet === false)
       notices.show('info', direction === 1 ? whyNotFound(notFoundText) : notFoundText, 'playbackControls');
+    return isGoalMet === true;
   }
   /**
    * Returns `notFoundText`, unless the search ended early: at the time beyond which a lesson hides the run, or because
@@ -102,12 +103,18 @@ export function createRunUntilSearch({ store, notices, player }: Dependencies) {
   }
   const keyEventGoal = (): EventSearchGoal => ({ kind: 'marks', marks: marksOf(getState().keyEventKinds) });
 
+  /** A presentation skips the key events of the current instant, because going back to one may change nothing on screen. */
+  async function findPreviousKeyEvent(): Promise<void> {
+    const { currentTime, presenting } = getState();
+    const isFound = await findEvent(keyEventGoal(), -1, storeText.searchingForKeyEvent, storeText.noKeyEventBefore);
+    if (isFound && presenting && getState().currentTime === currentTime) await findPreviousKeyEvent();
+  }
+
   return {
     /** Goes to the next event of one of the kinds in `keyEventKinds`. */
     nextKeyEvent: (): void =>
       void findEvent(keyEventGoal(), 1, storeText.searchingForKeyEvent, storeText.noKeyEventAhead),
-    previousKeyEvent: (): void =>
-      void findEvent(keyEventGoal(), -1, storeText.searchingForKeyEvent, storeText.noKeyEventBefore),
+    previousKeyEvent: (): void => void findPreviousKeyEvent(),
     goToNextMessageArrival: (): void =>
       void findEvent({ kind: 'message' }, 1, storeText.searchingForMessage, storeText.noMessageAhead),
     goToPreviousMessageArrival: (): void =>

@@ -29,6 +29,7 @@ export const projectorText = {
     actions: 'Cluster actions',
     rewind: 'Rewind',
     rewindHelp: 'Goes to the previous key event',
+    rewoundTo: (seconds: string) => `Rewound to ${seconds} s`,
     forward: 'Forward',
     forwardHelp: 'Goes to the next key event',
     newCluster: 'New cluster',
