@@ -165,7 +165,7 @@ function reachOf({ row: { subject }, marks, channels }: MeasuredRow, party: Part
   );
   return {
     shapes,
-    all: Math.max(shapes, textReach, isLostHere && shapes > LOSS_DISTANCE ? shapes + 2 * LOSS_ROOM - 8 : 0),
+    all: Math.max(shapes, textReach, isLostHere && channels.length > 0 ? shapes + 2 * LOSS_ROOM - 8 : 0),
   };
 }
 
@@ -195,8 +195,12 @@ function labelSpanOf(
         ? null
         : [gap, gap, compactWidth(subject.label, 80) + 14];
     }
-    case 'link':
-      return [channels.length > 0 ? parties.length - 1 : 1, parties.length - 1, linkCard(subject, 0).width];
+    case 'link': {
+      // The card fits after the last channel.
+      const first = Math.max(1, ...channels.map(({ arrow }) => gapToward(arrow.to, arrow.from)));
+      const clear = channels.length > 0 ? Math.min(first + 1, parties.length - 1) : first;
+      return [clear, parties.length - 1, linkCard(subject, 0).width];
+    }
     case 'partition':
     case 'remark':
     case 'pause': {
