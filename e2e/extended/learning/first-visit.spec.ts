@@ -5,7 +5,7 @@ import { expect, test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 657 }, hasTouch: true });
 
-test('after the welcome, the Playground has at most 28 controls', async ({ page }) => {
+test('after the welcome, the Playground has at most 29 controls', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto('./');
   await expect(page.getByRole('gridcell').first()).toBeVisible();
@@ -23,7 +23,7 @@ test('after the welcome, the Playground has at most 28 controls', async ({ page 
   }).toPass();
   await expect(page.getByRole('region', { name: /^Timeline/ })).toBeVisible();
   const labels = await controlsOf(page).allInnerTexts();
-  expect(labels.length, labels.join(', ')).toBeLessThanOrEqual(28);
+  expect(labels.length, labels.join(', ')).toBeLessThanOrEqual(29);
 });
 
 test('a first visit has at most 22 controls, and on a phone the tour is finished by tapping', async ({ page }) => {

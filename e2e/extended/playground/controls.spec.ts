@@ -15,7 +15,7 @@ test('menus, tabs, radio buttons and tooltips follow the standard keyboard conve
     await page.keyboard.press('ArrowDown');
     await expect(item('Time out')).toBeFocused();
     await page.keyboard.press('End');
-    await expect(item('Can it be elected?')).toBeFocused();
+    await expect(item('Membership')).toBeFocused();
     await page.keyboard.press('ArrowDown');
     await expect(item('Crash')).toBeFocused();
     await page.keyboard.press('l');

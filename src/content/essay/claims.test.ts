@@ -17,10 +17,10 @@ import {
   startSaleSearch,
   toStepwiseBoard,
 } from '../../workers/essay/service.ts';
-import { readMoves, stuckBoard } from './moves.ts';
+import { readMoves } from './moves.ts';
 import { disabledRulesAfter, ESSAY_RULES, FINAL_BOUNDS, FINAL_STATE_COUNT } from './rules.ts';
 import { SECTIONS } from './sections.ts';
-import { encoreOf, failureOf, FIXES, fixNamed } from './testing/boards.ts';
+import { encoreOf, failureOf, FIXES, fixNamed, stuckBoard } from './testing/boards.ts';
 import type { SaleBoard } from './types.ts';
 
 const service = createEssayService();

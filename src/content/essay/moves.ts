@@ -25,13 +25,3 @@ export function failureBoard(board: SaleBoard, ruleIndex: number, fix: Fix): Sal
 }
 
 export const STUCK_BOUNDS: SaleBoard['bounds'] = { term: 4, writes: 3, crashes: 1 };
-
-/** Returns the board on which a stuck fix finds no ticket. It starts after the crash that opens the failing run. */
-export const stuckBoard = (failure: SaleBoard): SaleBoard => ({
-  ...failure,
-  setupMoves: [...failure.setupMoves, failure.solution[0]!],
-  actions: ['timeout', 'write', 'crash'],
-  bounds: STUCK_BOUNDS,
-  hidesTerms: false,
-  goal: 'firstTicket',
-});

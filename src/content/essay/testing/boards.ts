@@ -1,5 +1,5 @@
 /** Finds the boards of "Invent Raft" by their section's id and a fix's letter, as in "terms B". */
-import { failureBoard, withFix } from '../moves.ts';
+import { failureBoard, STUCK_BOUNDS, withFix } from '../moves.ts';
 import { SECTIONS } from '../sections.ts';
 import type { Fix, SaleBoard } from '../types.ts';
 
@@ -26,3 +26,13 @@ export function failureOf(name: string): SaleBoard {
   const { board, index, fix } = fixNamed(name);
   return failureBoard(board, index, fix);
 }
+
+/** Returns the board on which a stuck fix finds no ticket. It starts after the crash that opens the failing run. */
+export const stuckBoard = (failure: SaleBoard): SaleBoard => ({
+  ...failure,
+  setupMoves: [...failure.setupMoves, failure.solution[0]!],
+  actions: ['timeout', 'write', 'crash'],
+  bounds: STUCK_BOUNDS,
+  hidesTerms: false,
+  goal: 'firstTicket',
+});
