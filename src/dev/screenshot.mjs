@@ -5,7 +5,7 @@ import { withPage } from './browser/with-page.mjs';
 
 /** S1 and S2 are partitioned from the others, and the new leader S4 is replicating its second write. */
 const LIVE_PARTITION =
-  '#1AACMdH2GizbUMdcx1TGAQiUr01RDQwMQKDcwrDA0RHAqDY0MDU1BnFxDI31jE1MdI7gyY0MzEDvVxAJEhYCETEyMIFpDQFpNTYyUdKKB2nXMwMIgy2JB9jkqFCQWlWSWZObnKcUCAA';
+  '#1AACGU2LYizbUMdcx1TGAQiUr01RDQwMQKDcwrDA0ROYYGRqagji5hkb6xiamOkZwGWNDMxA71cQCRIWAhExMjCBawTxTEyMlnWigdh0zsDDIsliQfY4KBYlFJZklmfl5SrEA';
 
 requireSupportedNode();
 installMissingPackages();

@@ -12,6 +12,8 @@ async function download(page: Page, button: string): Promise<string> {
 
 test('a lesson can be saved as a PDF, and a time range as a GIF and as Mermaid code', async ({ page }) => {
   await page.goto('./#lesson/an-ordered-log');
+  // The lesson's bar replaces the app's, which also has a Share button.
+  await expect(page.getByRole('button', { name: 'Exit lesson' })).toBeVisible();
   await page.getByRole('button', { name: 'Share' }).click();
 
   await test.step('the PDF has a page for each slide, and text instead of images', async () => {
