@@ -104,7 +104,7 @@ export function drawPanels(story: Story, layout: PanelLayout, preferredWidth: nu
   const figure =
     last.left + pitch < width && spareHeight >= 0
       ? { ...grid, shapes: [...grid.shapes, at(last.left + pitch + LEGEND_INDENT, last.top + spareHeight / 2, list)] }
-      : stack([...rows, legendOfItems([...items, textLine(LEGEND_NOTE, MUTED)], width)], ROW_GAP);
+      : stack([...rows, legendOfItems([...items, paragraph(LEGEND_NOTE, width, MUTED)], width)], ROW_GAP);
   if (!fork) return figure;
   const targets = firstPanels.map((position) => places[position]!);
   return { ...figure, shapes: [...figure.shapes, ...drawFork(places[firstPanels[0]! - 1], targets)] };

@@ -1,8 +1,11 @@
 import { NO_SERVER } from '../../geometry/server-ids.ts';
-import type { RunState } from '../run/state.ts';
 import type { ViewState } from './state.ts';
 
-type StepRecordingState = ViewState & RunState & { readonly lesson?: unknown; readonly isWhatIf?: boolean };
+interface StepRecordingState extends ViewState {
+  readonly playing: boolean;
+  readonly isManualClock: boolean;
+  readonly lesson?: unknown;
+}
 
 /** Closes the views of the run that would take the place of Step by step. */
 export const STEPS_VIEW = {
@@ -23,4 +26,4 @@ export const selectShowsText = (state: ViewState): boolean => state.showsText &&
 /** Whether the user's actions become steps. On the projector, they do while the presenter chooses each event. */
 export const selectRecordsSteps = (state: StepRecordingState): boolean =>
   selectShowsSteps(state) ||
-  (state.presenting && !state.lesson && !state.playing && (state.isWhatIf === true || state.isManualClock));
+  (state.presenting && !state.lesson && !state.playing && (state.isWhatIf || state.isManualClock));
