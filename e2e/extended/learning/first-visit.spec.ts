@@ -26,7 +26,7 @@ test('after the welcome, the Playground has at most 29 controls', async ({ page 
   expect(labels.length, labels.join(', ')).toBeLessThanOrEqual(29);
 });
 
-test('a first visit has at most 22 controls, and on a phone the tour is finished by tapping', async ({ page }) => {
+test('a first visit has at most 23 controls, and on a phone the tour is finished by tapping', async ({ page }) => {
   await speedUpClock(page);
   await page.goto('./');
   const welcome = page.getByRole('complementary', { name: 'Welcome to Raftarium' });

@@ -99,7 +99,7 @@ export const SECTIONS: readonly Section[] = [
     before: [
       'In four moves, the checker cannot break your first rule. Give it a fifth, and it wins. Its first two moves are already on this board.',
       'S1 has booked seat 1 for Ana, and needs a second copy before it sends her ticket. Until then, her booking is dashed. Meanwhile, S2 has stopped waiting, and has won an election with S3’s vote. Nobody has told S1.',
-      'A leader with nothing new to copy sends an _update_. Each card is its sender’s newest message, which **replaces the older one**, even untapped. A server with nothing left to send has no card.',
+      'A leader with nothing new to copy sends an _update_. Each card is its sender’s newest message to that server, which **replaces the older one**, even untapped. A server with nothing left to send has no card.',
     ],
     board: {
       disabledRules: disabledRulesAfter(1),

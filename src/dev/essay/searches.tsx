@@ -78,7 +78,7 @@ export const SearchLimits = (): ReactNode => (
     <summary>The checker’s limits</summary>
     <div id="limits">
       <p>
-        {`A situation is one state of the three servers. The checker tries every order of events, but only in short runs, so finding no attack is evidence, not proof. The searches below found none. ${COUNTS_NOTE} Any message may be late or get lost. Except in rule 4’s second search, a sender’s newer message replaces its older one.`}
+        {`A situation is one state of the three servers. The checker tries every order of events, but only in short runs, so finding no attack is evidence, not proof. The searches below found none. ${COUNTS_NOTE} Any message may be late or get lost. Except in rule 4’s second search, a sender’s newer message replaces its older one to the same server.`}
       </p>
       <ul>
         {SECTIONS.map((section, i) => (

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { foldLogs } from './folds.ts';
 import { columnIndexes, foldAt } from './table.ts';
 
-/** Returns the headers of seven columns. Each log is a string of terms, starting at index `first`. */
+/** Returns the headers of seven columns. Each log is a string of terms, starting at index `first`. A 0 is a missing entry. */
 function headersOf(terms: readonly string[], first = 1, snapshotIndex = 0): string {
   const flags = { command: '', committed: false, isOnMajority: false, willBeOverwritten: false };
   const logs = ['', ...terms].map((log) =>
     Array.from(log, (term, i) => ({ ...flags, index: first + i, term: Number(term) })),
   );
   const entries = logs.flat();
-  const rows = logs.map((log) => log.map((entry) => entries.indexOf(entry)));
+  const rows = logs.map((log) => log.map((entry) => (entry.term === 0 ? -1 : entries.indexOf(entry))));
   const last = Math.max(0, ...entries.map(({ index }) => index));
   const columns = foldLogs({ first, last, longestLogLength: last, entries, rows }, 7, [0, snapshotIndex]);
   return columnIndexes(columns)
@@ -23,6 +23,7 @@ test.each([
   ['equal logs show their newest entries', ['11111111', '11111111'], '… 3 4 5 6 7 8'],
   ['the end of a short log stays in view', ['111111111111', '111'], '… 3 … 9 10 11 12'],
   ['the start of a conflict stays in view', ['111111111111', '122222'], '1 2 … 6 … 11 12'],
+  ['compacted entries are no conflict', ['111122222222', '001122222222'], '… 7 8 9 10 11 12'],
 ])('%s', (_, logs, headers) => {
   expect(headersOf(logs)).toBe(headers);
 });

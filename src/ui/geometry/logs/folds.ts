@@ -14,7 +14,13 @@ export function foldLogs(
   const indexes = range(window.first, window.last + 1);
   const logs = window.rows.map((_, id) => indexes.flatMap((index) => entryAt(window, id, index) ?? []));
   const conflicts = logs.flatMap((log, id) =>
-    logs.slice(id + 1).flatMap((other) => log.find(({ term }, i) => other[i] && other[i].term !== term)?.index ?? []),
+    logs
+      .slice(id + 1)
+      .flatMap(
+        (other) =>
+          log.find(({ index, term }) => other.some((entry) => entry.index === index && entry.term !== term))?.index ??
+          [],
+      ),
   );
   const ends = logs.flatMap((log) => log.at(-1)?.index ?? []);
   const mostImportantFirst = new Set([...conflicts, ...ends, ...snapshotIndexes, ...indexes.toReversed()]);

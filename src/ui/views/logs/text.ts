@@ -30,7 +30,8 @@ export const logsText = {
   entryFormatHint: 'Each entry shows its term and command',
   termHint: 'Bold number: entry’s term',
   hiddenCount: (count: number) => `… ${pluralize(count, 'entry', 'entries')} hidden`,
-  hiddenRange: (first: number, last: number) => `Entries ${first} to ${last}, hidden`,
+  hiddenRange: (first: number, last: number) =>
+    first === last ? `Entry ${first}, hidden` : `Entries ${first} to ${last}, hidden`,
   committedButUnknownNote: (index: number) => `Entry ${index} is committed, but no server knows that yet`,
   branch: (id: number) => `Branch ${id}`,
   showCommands: 'Show commands',
