@@ -293,7 +293,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
     const elements = fixes.map(({ verdict }, i) => ({ id: `majority-${'abcd'[i]}`, dataset: { verdict } }));
     const document = {
       documentElement: { dataset: {} },
-      querySelectorAll: () => elements,
+      querySelectorAll: (selector: string) => (selector === '.fix' ? elements : []),
       addEventListener: (_type: string, listener: () => void) => listener(),
     };
     runInNewContext(EARLY_SCRIPT, { document, localStorage, addEventListener: () => undefined });
