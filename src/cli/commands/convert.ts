@@ -73,6 +73,10 @@ export async function convertCommand(args: readonly string[], terminal: Terminal
   const loss = findLoss(scenario, text);
   if (loss !== '') throw refuse(loss);
   writeOutput(output, text, terminal);
+  if (format === 'raft' && scenario.checked)
+    terminal.err(
+      'Note: The text lacks the story’s original checks, so its figures may show less. Add the checks, or a “show:” line.',
+    );
   if (format === 'raft' && scenario.startActionCount && !scenario.steps.some(({ endsSetup }) => endsSetup))
     terminal.err(
       `Note: The text doesn’t mark the set-up, so figures will draw its steps. To draw only their result, add a “begin” line after step ${scenario.startActionCount}.`,

@@ -1,5 +1,4 @@
 /** Chooses the one violation that a figure states. */
-import type { ScenarioExpectation } from '#formats/scenario/types.ts';
 import { type ServerNames, withServerNames } from '#formats/server-names.ts';
 import type { LinearizabilityConflict } from '#history/client-verdict.ts';
 import { conflictDetail, conflictHeadline } from '#narration/linearizability/conflict-headline.ts';
@@ -70,11 +69,6 @@ export function chooseConflict(
     index: repetition?.entries[1] ?? 0,
     operationIds: [...history.operations, history.offendingOperation].map(({ id }) => id),
   };
-}
-
-export function expectedProperties(checks: readonly ScenarioExpectation[]): readonly string[] {
-  const first = checks.find(({ name, value }) => name === 'breaks' || (name === 'linearizable' && value === false));
-  return first === undefined ? [] : first.name === 'breaks' ? (first.value as readonly string[]) : ['linearizability'];
 }
 
 /** The entry at `index` in the log of the event's server. */

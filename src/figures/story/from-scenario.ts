@@ -1,6 +1,6 @@
 /** Finds the captions and the end of a scenario's story. The page and the command line both start here. */
 import type { ScenarioWithHistory } from '#formats/scenario/runner/script.ts';
-import type { Scenario, ScenarioExpectation } from '#formats/scenario/types.ts';
+import type { Scenario } from '#formats/scenario/types.ts';
 import { listStoryRows } from '#history/steps/story-rows.ts';
 import { EventMark } from '#sim/state/types.ts';
 import type { StorySource } from './tell.ts';
@@ -24,12 +24,6 @@ interface Part {
 
 const WHOLE: Part = { hasStep: () => true, hasEvent: () => true };
 
-/** The first check for a violation decides which one a figure states. A timed scenario has its point in its final checks. */
-export const checksOf = (scenario: Scenario): readonly ScenarioExpectation[] =>
-  (scenario.isStepByStep ? [...scenario.steps, scenario] : [scenario, ...scenario.steps]).flatMap(
-    ({ expect }) => expect,
-  );
-
 export function storySourceOf(
   scenario: Scenario,
   { result, history }: ScenarioWithHistory,
@@ -39,10 +33,9 @@ export function storySourceOf(
     const note = scenario.steps[index]?.figureCaption;
     return note ? { moment, note } : [];
   });
-  const checks = checksOf(scenario);
   const { title, serverNames, startActionCount } = scenario;
   const { figureContent, setupEnd } = result;
-  const source = { checks, figureCaptions, scenario, history, title, serverNames, figureContent };
+  const source = { figureCaptions, scenario, history, title, serverNames, figureContent };
   const rows =
     listStoryRows(
       history,

@@ -1,13 +1,17 @@
 /** Finds what a story asks to see, in its `show:` lines or else its captions, and in its checks. Other routine work is quiet. */
-import type { FigureContent } from '#formats/scenario/figure-content.ts';
-import { indexInShowName, isKeyName, SHOW_TOPICS, type ShowTopic } from '#formats/scenario/show-names.ts';
-import type { ScenarioExpectation } from '#formats/scenario/types.ts';
+import { type CheckSubjects, checkSubjectsOn, type FigureContent } from '#formats/scenario/figure-content.ts';
+import {
+  clientInShowName,
+  indexInShowName,
+  isKeyName,
+  SHOW_TOPICS,
+  type ShowTopic,
+} from '#formats/scenario/show-names.ts';
 import type { Index } from '#raft/core/ids.ts';
 import { type Entry, entryAt, lastIndex, type Log } from '#raft/core/log.ts';
 import { type EventId, EventMark, NO_EVENT } from '#sim/state/types.ts';
 import { isHousekeeping } from '../recap/section.ts';
 import { type FigureDetails, figureDetailsIn, type NamedMessage } from './caption-reader.ts';
-import { detailsOfChecks } from './check-details.ts';
 import { entryName } from './cells.ts';
 import type { Replay } from './replay.ts';
 
@@ -17,11 +21,6 @@ export interface Caption {
   readonly text: string;
   /** Generated text tells everything, so it doesn't say what the story is about. */
   readonly isGenerated?: boolean | undefined;
-}
-
-export interface Details extends FigureDetails {
-  readonly keys?: readonly string[];
-  readonly clients?: readonly number[];
 }
 
 /** With a `section`, only what applies to that section counts. */
@@ -51,7 +50,6 @@ export interface Mentions {
 
 export interface MentionSource extends Partial<Pick<Mentions, 'keptEntries'>> {
   readonly title: string;
-  readonly checks?: readonly ScenarioExpectation[];
   readonly figureContent?: FigureContent | undefined;
 }
 
@@ -68,13 +66,19 @@ const IMPLIED_TOPICS: Readonly<Partial<Record<ShowTopic, ShowTopic>>> = {
   nextIndex: 'rejections',
 };
 
-const detailsOfNames = (names: readonly string[]): Details => ({
+const detailsOfNames = (names: readonly string[]): FigureDetails => ({
   topics: SHOW_TOPICS.filter((topic) => names.includes(topic)).flatMap((topic) => [
     topic,
     IMPLIED_TOPICS[topic] ?? topic,
   ]),
   indexes: names.flatMap((name) => indexInShowName(name) ?? []),
   commands: names,
+});
+
+const detailsOfChecks = ({ variables = [], entries = [] }: CheckSubjects): FigureDetails => ({
+  topics: SHOW_TOPICS.filter((topic) => (topic === 'no-ops' ? entries.includes('no-op') : variables.includes(topic))),
+  indexes: entries.map(Number).filter((index) => index > 0),
+  commands: entries,
 });
 
 /** A line in the set-up applies to the whole story. The last list is for the events after the last caption. */
@@ -99,19 +103,19 @@ const keyOf = ({ index, term }: Entry): string => `${index} ${term}`;
 
 export function findMentions(
   replay: Replay,
-  { title, checks = [], keptEntries = [], figureContent = {} }: MentionSource,
+  { title, keptEntries = [], figureContent = {} }: MentionSource,
   captions: readonly Caption[],
   conflictIndex: Index | undefined,
 ): Mentions {
   const { inStory, bySection } = showNamesOf(replay, figureContent, captions);
   const allNames = [...new Set([...inStory, ...bySection.flat()])];
   const hasShow = figureContent.show !== undefined;
-  const sections = bySection.map((names, i): Details => {
+  const sections = bySection.map((names, i): FigureDetails => {
     const { text = '', isGenerated } = captions[i] ?? {};
     return hasShow ? detailsOfNames([...inStory, ...names]) : figureDetailsIn(isGenerated ? '' : text);
   });
-  const checked = detailsOfChecks(checks);
-  const whole = [checked, ...(hasShow ? [] : [figureDetailsIn(title)])];
+  const checked = checkSubjectsOn(replay.start.run, figureContent);
+  const whole = [detailsOfChecks(checked), ...(hasShow ? [] : [figureDetailsIn(title)])];
   const topics = new Set([...whole, ...sections].flatMap((details) => details.topics));
   const commands = new Set([...whole, ...sections].flatMap((details) => details.commands));
   const created = createdEntriesOf(replay);
@@ -149,8 +153,8 @@ export function findMentions(
     asksInSection: (name, section) => bySection[section]!.includes(name),
     messageIn: (section) => sections[section]!.message,
     shownKeys: allNames.filter(isKeyName),
-    checkedKeys: checked.keys!,
-    checkedClients: checked.clients!,
+    checkedKeys: checked.keys ?? [],
+    checkedClients: checked.clients?.flatMap((name) => clientInShowName(name) ?? []) ?? [],
     hasEntry: (entry, section) => (section === undefined ? keys : keysBySection[section])?.has(keyOf(entry)) === true,
     tellsEveryStep: (section) => captions[section]?.isGenerated === true,
     isQuiet,
@@ -169,11 +173,11 @@ const HOUSEKEEPING_NAMES = [
   ['sessions', 'session'],
 ] as const;
 
-const isKindOf = ({ name }: CreatedEntry, { topics }: Details): boolean =>
+const isKindOf = ({ name }: CreatedEntry, { topics }: FigureDetails): boolean =>
   HOUSEKEEPING_NAMES.some(([topic, own]) => own === name && topics.includes(topic));
 
 /** Includes only the newest no-op or session. */
-function entriesIn(details: Details, entries: readonly CreatedEntry[]): readonly CreatedEntry[] {
+function entriesIn(details: FigureDetails, entries: readonly CreatedEntry[]): readonly CreatedEntry[] {
   const { indexes } = details;
   const commands = entries.filter(
     ({ entry, name }) => !isHousekeeping(entry) && (indexes.includes(entry.index) || details.commands.includes(name)),

@@ -31,7 +31,7 @@ interface PlayedSteps {
 
 function play(scenario: Scenario, steps: readonly ScenarioStep[]): PlayedSteps {
   const labeled = steps.map((step, i) => ({ ...step, label: String(i), note: '', question: null, expect: [] }));
-  const { result, history } = runScenarioWithHistory({ ...scenario, steps: labeled, expect: [] });
+  const { result, history } = runScenarioWithHistory({ ...scenario, steps: labeled, expect: [], checked: [] });
   const { step: failedStep = -1, problem = '' } = result.failures[0] ?? {};
   return {
     history,

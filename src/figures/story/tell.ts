@@ -1,5 +1,6 @@
 /** Tells a run as a story: its heading, its sequence figure and its log panels. */
 import { proseToPlainText } from '#formats/prose.ts';
+import { checkSubjectsOn } from '#formats/scenario/figure-content.ts';
 import type { StoryStep } from '#formats/scenario/types.ts';
 import { type ServerNames, withServerNames } from '#formats/server-names.ts';
 import { updateLinearization } from '#history/linearizability-check/verdict.ts';
@@ -12,7 +13,7 @@ import { allTerms } from '#sim/state/ghost.ts';
 import { toArray } from '#sim/util/append-only-list.ts';
 import type { ParseResult } from '#sim/util/validation.ts';
 import { cutLinksOf } from '../still/sides.ts';
-import { chooseConflict, type Conflict, expectedProperties, isAboutHousekeeping, laterConflict } from './conflict.ts';
+import { chooseConflict, type Conflict, isAboutHousekeeping, laterConflict } from './conflict.ts';
 import { chooseEmphasis, type Emphasis } from './emphasis.ts';
 import { type Caption, findMentions, type Mentions, type MentionSource } from './mentions.ts';
 import { orderParties } from './network.ts';
@@ -71,7 +72,7 @@ export function filmStory(
   const isAboutValues =
     emphasis.actedOn.size === 0 &&
     !conflict?.operationIds.length &&
-    source.checks?.some(({ name }) => name === 'valueAt') === true;
+    checkSubjectsOn(history.end.run, source.figureContent).keysAtServers !== undefined;
   const isAboutMessages =
     emphasis.actedOn.size > 0 || emphasis.showsClients || conflict?.violation?.check === 'electionSafety';
   const story: Story = {
@@ -108,12 +109,12 @@ export function conflictIn(
 
 /** Two different commands, or a wrong response, show the harm better than a no-op does. */
 function conflictToState(
-  { history, checks = [] }: Pick<StorySource, 'history' | 'checks'>,
+  { history, figureContent }: Pick<StorySource, 'history' | 'figureContent'>,
   replay: Replay,
   captions: readonly Caption[],
 ): Conflict | null {
   const { events, serverNames } = replay;
-  const expected = expectedProperties(checks);
+  const { violations: expected = [] } = checkSubjectsOn(history.end.run, figureContent);
   const first = conflictIn(history, events.length, serverNames, expected);
   if (first === null || !isAboutHousekeeping(first, replay)) return first;
   const sectionEnd = captions.find(({ end }) => end > first.event)?.end ?? events.length;

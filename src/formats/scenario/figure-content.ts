@@ -1,4 +1,5 @@
-/** What a story's `show:`, `begin` and `start` lines say about its figures. */
+/** What a story's `show:`, `begin`, `start` and `check` lines say about its figures. */
+import type { Run } from '#sim/index.ts';
 import { isRecord } from '#sim/util/validation.ts';
 
 /** Steps are named by their ids, so an edit of the run needs no change here. */
@@ -11,6 +12,22 @@ export interface FigureContent {
   readonly startStepCount?: number;
   /** The steps before `begin`, if the story has that line. */
   readonly setupStepIds?: readonly number[];
+  /** One item for each ending, unless no check affects a figure. `checkSubjectsOn` finds a branch's item. */
+  readonly checked?: readonly EndingChecks[];
+}
+
+export const CHECK_SUBJECT_KINDS = ['variables', 'entries', 'keys', 'keysAtServers', 'clients', 'violations'] as const;
+
+/**
+ * What a story's checks are about, which is all that a figure needs of them. It has no expected values, so an edit can't
+ * make it false. Unlike `show`, it adds to what the captions mention. A figure ignores a name that the run doesn't have.
+ */
+export type CheckSubjects = Readonly<Partial<Record<(typeof CHECK_SUBJECT_KINDS)[number], readonly string[]>>>;
+
+interface EndingChecks {
+  /** The steps that only this ending has. The first ending has no list, and stands for every other branch too. */
+  readonly stepIds?: readonly number[];
+  readonly subjects: CheckSubjects;
 }
 
 export interface ShowMark {
@@ -27,12 +44,26 @@ export const startStepIdsOf = ({ startStepCount = 0 }: FigureContent = {}): read
 export const setupStepIdsOf = (content: FigureContent = {}): readonly number[] =>
   content.setupStepIds ?? startStepIdsOf(content);
 
+export const checkSubjectsOn = ({ commands }: Run, { checked }: FigureContent = {}): CheckSubjects =>
+  checked?.findLast(
+    ({ stepIds }) => !stepIds || commands.some(({ name, args }) => name === 'step' && stepIds.includes(args.id)),
+  )?.subjects ?? {};
+
+export const hasSubjects = (subjects: CheckSubjects): boolean => Object.keys(subjects).length > 0;
+
 const isCount = (value: unknown, max = Infinity): boolean =>
   Number.isSafeInteger(value) && (value as number) > 0 && (value as number) <= max;
 const isListOf = (value: unknown, maxLength: number, isItem: (item: unknown) => boolean): boolean =>
   Array.isArray(value) && value.length <= maxLength && value.every((item) => isItem(item));
 const isNameList = (value: unknown): boolean =>
   isListOf(value, SHOW_LIMITS.names, (name) => typeof name === 'string' && name.length <= SHOW_LIMITS.nameLength);
+const isEndingChecks = (value: unknown): boolean =>
+  isRecord(value) &&
+  isListOf(value['stepIds'] ?? [], SHOW_LIMITS.steps, isCount) &&
+  isRecord(value['subjects']) &&
+  Object.entries(value['subjects']).every(
+    ([kind, names]) => CHECK_SUBJECT_KINDS.some((known) => known === kind) && isNameList(names),
+  );
 
 const FIELD_CHECKS: Readonly<Record<keyof FigureContent, (value: unknown) => boolean>> = {
   show: isNameList,
@@ -40,6 +71,7 @@ const FIELD_CHECKS: Readonly<Record<keyof FigureContent, (value: unknown) => boo
     isListOf(marks, SHOW_LIMITS.steps, (mark) => isRecord(mark) && isCount(mark['stepId']) && isNameList(mark['show'])),
   startStepCount: (count) => isCount(count, SHOW_LIMITS.steps),
   setupStepIds: (ids) => isListOf(ids, SHOW_LIMITS.steps, isCount),
+  checked: (endings) => isListOf(endings, SHOW_LIMITS.names, isEndingChecks),
 };
 
 /** Validates a value from a link or from storage. */

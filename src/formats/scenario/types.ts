@@ -4,7 +4,7 @@
  */
 import type { AnswerOption, MultipleChoiceQuestion } from '../multiple-choice.ts';
 import type { ServerNames } from '../server-names.ts';
-import type { FigureContent } from './figure-content.ts';
+import type { CheckSubjects, FigureContent } from './figure-content.ts';
 import type { FigureSetting } from './figure-setting.ts';
 import type { NoteShortening, SlideFields } from './slide-fields.ts';
 import type { ScenarioMetadata } from './metadata.ts';
@@ -26,6 +26,8 @@ export interface Scenario extends ScenarioMetadata {
   readonly figure?: FigureSetting;
   /** What the figures show throughout the story. See `show-names.ts`. */
   readonly show?: readonly string[];
+  /** For each ending, what its checks were about before an export left them out. */
+  readonly checked?: readonly CheckSubjects[];
   readonly serverNames?: ServerNames;
   /** With a `fork`, the shared steps and then those of the chosen ending. */
   readonly steps: readonly ScenarioStep[];

@@ -217,7 +217,9 @@ export interface SceneApi {
   getClip(params: ClipQuery & { readonly query: SceneQuery }): Clip<Scene>;
 }
 
-export interface RunToTell extends Pick<StorySource, 'notes' | 'serverNames' | 'figureContent'> {
+export interface RunToTell extends Pick<StorySource, 'title' | 'notes' | 'serverNames' | 'figureContent'> {
+  /** Leaves out what only the title or the checks bring in, because a check often confirms a question's answer. */
+  readonly isQuestionOpen?: boolean;
   readonly run: Run;
   readonly noteCount: number;
 }

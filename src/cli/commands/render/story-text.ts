@@ -48,6 +48,16 @@ function playLibraryScenario(name: string): RunScenario | null {
   const text = findLibraryScenario(name)?.text ?? '';
   const parsed = readScenario(text);
   if (!parsed.ok) return null;
-  const { run, story } = runScenario(parsed.scenario);
-  return { name, title: parsed.scenario.title, story, commands: run.commands, text };
+  const { run, story, panels, serverNames, figure, figureContent } = runScenario(parsed.scenario);
+  return {
+    name,
+    title: parsed.scenario.title,
+    story,
+    commands: run.commands,
+    text,
+    ...(panels && { panels }),
+    ...(serverNames && { serverNames }),
+    ...(figure && { figure }),
+    ...(figureContent && { figureContent }),
+  };
 }

@@ -70,6 +70,7 @@ function readValue(value: unknown, report: ProblemReporter): Scenario | null {
     ...(isStepByStep && { isStepByStep }),
     ...(file.panels === 'automatic' && { hasAutomaticPanels: true }),
     ...(file.figure && { figure: file.figure }),
+    ...(file.checked && { checked: file.checked }),
     ...(file.startSteps && { startActionCount: file.startSteps }),
     ...(file.names?.length && { serverNames: file.names }),
     ...script,

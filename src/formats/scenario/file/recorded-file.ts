@@ -9,6 +9,7 @@ const RECORDED_FIELDS = [
   'panels',
   'figure',
   'show',
+  'checked',
   'startSteps',
   'names',
   'cluster',

@@ -20,7 +20,7 @@ export type RecordedNote = RunPosition &
   Partial<Pick<ScenarioStep, 'question'>> &
   SlideFields;
 
-export interface ScenarioRecording extends Pick<Scenario, 'show' | 'startActionCount'> {
+export interface ScenarioRecording extends Pick<Scenario, 'show' | 'checked' | 'startActionCount'> {
   readonly run: Run;
   /** How far the run has been simulated. The scenario ends here. */
   readonly end: RunPosition;
@@ -50,6 +50,7 @@ export function recordScenario({
   panelMarks = [],
   show = [],
   showMarks = [],
+  checked,
   startActionCount = 0,
   setupEnd,
 }: ScenarioRecording): Omit<Scenario, 'steps'> & { readonly steps: readonly PositionedStep[] } {
@@ -76,6 +77,7 @@ export function recordScenario({
     ...(serverNames && { serverNames }),
     ...(figure && { figure }),
     ...(show.length > 0 && { show }),
+    ...(checked && { checked }),
     ...(startActionCount > 0 && { startActionCount }),
     goal: '',
     misconception: '',

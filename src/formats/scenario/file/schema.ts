@@ -17,7 +17,7 @@ import { valueForErrorMessage } from '#sim/util/validation.ts';
 import { standardName } from '../../former-names.ts';
 import { EXPECTATIONS } from '../expectations/index.ts';
 import type { ExpectationDefinition } from '../expectations/define.ts';
-import { SHOW_LIMITS } from '../figure-content.ts';
+import { CHECK_SUBJECT_KINDS, SHOW_LIMITS } from '../figure-content.ts';
 import { SHOW_TOPICS } from '../show-names.ts';
 import { FIGURE_SETTINGS } from '../figure-setting.ts';
 import { argumentSchemas } from './args.ts';
@@ -128,6 +128,16 @@ export const askSchema = withDescription(
       ),
     ),
   }),
+);
+
+const checkSubjectsSchema = objectSchema(
+  'An item of “checked”',
+  Object.fromEntries(
+    CHECK_SUBJECT_KINDS.map((kind) => [
+      kind,
+      optional(listSchema(`“${kind}”`, textSchema('A name'), SHOW_LIMITS.names)),
+    ]),
+  ),
 );
 
 const showSchema = listSchema(
@@ -395,6 +405,12 @@ const fileFields = {
     withDescription(
       `What figures show besides what the run calls for: clients such as "C1", keys such as "x", entries such as "entry 2" or "x=1", ${formatList(SHOW_TOPICS, 'and')}.`,
       showSchema,
+    ),
+  ),
+  checked: optional(
+    withDescription(
+      'For each ending, what the story’s checks were about. An export that lacks the checks writes this to keep its figures.',
+      listSchema('“checked”', checkSubjectsSchema, MAX_ENDINGS),
     ),
   ),
   startSteps: optional(

@@ -2,6 +2,7 @@
  * A scenario file that has passed `schema.ts`, but not yet the semantic checks. Renamed fields have their internal
  * names.
  */
+import type { CheckSubjects } from '../figure-content.ts';
 import type { FigureSetting } from '../figure-setting.ts';
 import type { NoteShortening } from '../slide-fields.ts';
 import type { AnswerOption } from '../../multiple-choice.ts';
@@ -15,6 +16,7 @@ export interface ScenarioFile extends FileMetadata {
   readonly panels?: 'captions' | 'automatic';
   readonly figure?: FigureSetting;
   readonly show?: readonly string[];
+  readonly checked?: readonly CheckSubjects[];
   readonly startSteps?: number;
   readonly cluster?: FileCluster;
   readonly names?: readonly string[];

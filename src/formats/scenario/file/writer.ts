@@ -37,6 +37,7 @@ export function writeScenario(scenario: Scenario): string {
     ...(scenario.hasAutomaticPanels && { panels: 'automatic' }),
     ...(scenario.figure && { figure: scenario.figure }),
     ...(scenario.show && { show: scenario.show }),
+    ...(scenario.checked && { checked: scenario.checked }),
     ...(scenario.startActionCount && { startSteps: scenario.startActionCount }),
     ...(scenario.serverNames && { names: scenario.serverNames }),
     cluster: writeCluster(scenario.initialRun, isStepByStep),

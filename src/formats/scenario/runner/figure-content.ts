@@ -1,8 +1,9 @@
 /** Collects a scenario's `show` and `begin` while it runs, when the ids of its steps are known. */
 import { currentMoment, type History, type Moment } from '#history/index.ts';
 import { lastStepOf } from '#sim/state/world.ts';
-import type { FigureContent, ShowMark } from '../figure-content.ts';
+import { type FigureContent, hasSubjects, type ShowMark } from '../figure-content.ts';
 import type { Scenario, ScenarioResult, ScenarioStep } from '../types.ts';
+import { checkSubjectsOf } from './check-subjects.ts';
 
 export class FigureContentCollector {
   private readonly marks: ShowMark[] = [];
@@ -20,14 +21,17 @@ export class FigureContentCollector {
     this.setup = { stepIds, end: currentMoment(history) };
   }
 
-  finish({ show = [], startActionCount, fork }: Scenario): Pick<ScenarioResult, 'figureContent' | 'setupEnd'> {
+  finish(scenario: Scenario): Pick<ScenarioResult, 'figureContent' | 'setupEnd'> {
+    const { show = [], startActionCount, fork } = scenario;
     const { marks, setup } = this;
+    const subjects = checkSubjectsOf(scenario);
     const hasShow = show.length + marks.length > 0 || fork?.endings.flat().some((step) => step.show) === true;
     const figureContent: FigureContent = {
       ...(hasShow && { show }),
       ...(marks.length > 0 && { marks }),
       ...(startActionCount && { startStepCount: startActionCount }),
       ...(setup && { setupStepIds: setup.stepIds }),
+      ...(hasSubjects(subjects) && { checked: [{ subjects }] }),
     };
     return { ...(Object.keys(figureContent).length > 0 && { figureContent }), ...(setup && { setupEnd: setup.end }) };
   }

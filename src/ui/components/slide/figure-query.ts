@@ -13,6 +13,8 @@ import type { StoryFigure } from './story-figure.tsx';
 
 export interface FigureQuery {
   readonly run: Run;
+  /** Its words can bring details into the figure, as a caption's do. */
+  readonly title: string;
   readonly serverNames: ServerNames | undefined;
   readonly figureContent: FigureContent | undefined;
   /** The slides of the story's beginning and of the drawn slide's ending, in order. */
@@ -50,6 +52,7 @@ export function figureQueryOf(lesson: Lesson, slide: Slide, runs: LoadedLessonRu
   }));
   return {
     run: storedRun.run,
+    title: storedRun.scenario?.title ?? '',
     serverNames: storedRun.scenario?.serverNames,
     figureContent: storedRun.scenario?.figureContent,
     slides,

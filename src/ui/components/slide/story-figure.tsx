@@ -49,6 +49,7 @@ const rememberPlan = { sequence: rememberLast<SlideFigure>(), panels: rememberLa
 
 export async function fetchStoryFigure({
   run,
+  title,
   serverNames,
   figureContent,
   slides,
@@ -65,8 +66,9 @@ export async function fetchStoryFigure({
   // Later events decide which messages and tags the earlier rows have, so the story ends at the next question.
   const question = slides.slice(position).find((slide) => slide.isQuestion && slide.moment.events >= moment.events);
   const noteCount = question ? sectionAt(question.moment.events) + 1 : notes.length;
-  const told = { run, serverNames, figureContent, notes, noteCount };
-  const story = await rememberReply([run, JSON.stringify([notes, serverNames, figureContent]), noteCount], async () => {
+  const choices = { title, serverNames, figureContent, notes, noteCount, isQuestionOpen: isQuestion };
+  const told = { run, ...choices };
+  const story = await rememberReply([run, JSON.stringify(choices)], async () => {
     const reply = await actions.fetchRangeData({ type: 'tellRun', ...told });
     // A worker that has stopped may succeed next time.
     if (reply === null) void rememberReply([], async () => null);

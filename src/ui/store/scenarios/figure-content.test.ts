@@ -71,3 +71,48 @@ test('a click and a reload keep both lines, and `begin` outlives the step before
   await settle(reloaded.actions.deleteStep(reloaded.state().scenario!.figureContent!.setupStepIds!.at(-1)!, false));
   expect(await textOf(reloaded)).toBe(`${STORY.replace('replicate\nbegin', 'begin')}crash A\n`);
 });
+
+const UNCHECKED = `${START}write k=7\nreplicate to B: A responds.\n`;
+const CHECKED = `${UNCHECKED}check C1 gets 7\ncheck votedFor of B is A\n`;
+
+async function lastStillOf({ actions }: TestStore, isQuestionOpen = false) {
+  const lesson = (await actions.fetchToldStory())!;
+  const query = figureQueryOf(lesson, slidesOf(lesson).at(-1)!, (await actions.fetchLessonRuns(lesson))!)!;
+  const notes = query.slides;
+  const told = await actions.fetchRangeData({
+    type: 'tellRun',
+    ...query,
+    notes,
+    noteCount: notes.length,
+    isQuestionOpen,
+  });
+  return told?.ok ? told.story.panels.at(-1)!.still : expect.unreachable();
+}
+
+test('a slide shows what the checks are about, also after a reload and from a link, but not at a question', async () => {
+  const shown = { fields: [{ id: 'votedFor' }], clients: [{ client: 1 }] };
+  const author = await open(CHECKED);
+  expect(await lastStillOf(author)).toMatchObject(shown);
+  expect(await lastStillOf(await openLinkOf(await openLinkOf(author)))).toMatchObject(shown);
+  expect(await lastStillOf(author, true)).toMatchObject({ fields: [], clients: [] });
+  expect(await lastStillOf(await reload(author))).toMatchObject(shown);
+});
+
+test('a slide shows what the title mentions, as the figure does', async () => {
+  const page = await open(UNCHECKED.replace('A story', 'About votedFor'));
+  expect(await lastStillOf(page)).toMatchObject({ fields: [{ id: 'votedFor' }] });
+});
+
+test('a check that no figure shows adds nothing to a link', async () => {
+  const page = await openLinkOf(await open('servers: A B C\nelect A\ncheck A is leader'));
+  expect(page.state().scenario).not.toHaveProperty('figureContent');
+});
+
+test('a link follows the text when a check loses its server with a deleted step', async () => {
+  const page = await open(`${UNCHECKED}add D\ncheck k at D is none\n`);
+  expect(await textOf(await openLinkOf(page))).toContain('"keysAtServers"');
+  const lastStep = page.state().run!.commands.findLast((command) => command.name === 'step')!;
+  await settle(page.actions.deleteStep(lastStep.args.id, false));
+  expect(await textOf(page)).toContain('# check k');
+  expect(await textOf(await openLinkOf(page))).not.toContain('"checked"');
+});

@@ -1,5 +1,6 @@
 /** Keeps a story's text and its run in agreement: typing replaces the run, and any other edit changes the text. */
 import { type ExportedNote, notesToExport, panelsToStore, unchangedText } from '#formats/scenario/exported-story.ts';
+import { type CheckSubjects, hasSubjects } from '#formats/scenario/figure-content.ts';
 import { versionNotice } from '#formats/scenario/file/version.ts';
 import { FIRST_BRANCH } from '#history/branches/types.ts';
 import type { Moment } from '#history/index.ts';
@@ -187,10 +188,12 @@ export function createStoryText(dependencies: StoryTextDependencies) {
       show({ text, isTyped: false, isRecording, played });
     }
     // A recording lacks the checks and the comments, so it never replaces the typed text by itself.
-    if (scenario?.typedText === undefined || isRecording || text === scenario.typedText) return;
+    if (scenario?.typedText === undefined || isRecording) return;
+    const current = updated.checked ? withCheckSubjects(scenario, updated.checked) : scenario;
+    if (text === scenario.typedText) return current === scenario ? undefined : setState({ scenario: current });
     lastUpdate = { typed, updated: text, branch };
     if (scenario.isEdited) unsavedRuns.markOutdated(state);
-    setState({ scenario: { ...scenario, text: '', typedText: text } });
+    setState({ scenario: { ...current, text: '', typedText: text } });
   }
 
   runs.onReplaceRun(() => {
@@ -246,6 +249,14 @@ export function createStoryText(dependencies: StoryTextDependencies) {
     fetchWords: async (): Promise<StoryWords | null> =>
       (await session.request({ type: 'getStoryWords' }))?.value ?? null,
   };
+}
+
+/** An edit can take a check out of the text, and a run that an earlier version stored lacks the subjects of its checks. */
+function withCheckSubjects(scenario: OpenScenario, byEnding: readonly CheckSubjects[]): OpenScenario {
+  const { checked: before = [{ subjects: {} }], ...content } = scenario.figureContent ?? {};
+  const checked = before.map((ending, i) => ({ ...ending, subjects: byEnding[i] ?? {} }));
+  if (deepEqual(checked, before)) return scenario;
+  return { ...scenario, figureContent: { ...content, ...(byEnding.some(hasSubjects) && { checked }) } };
 }
 
 /** A shared line belongs to the ending that is shown, or else to the first. */

@@ -30,6 +30,8 @@ export function createRangeExportMethods(context: MethodContext): RpcMethods<Ran
 
   async function filmRun({
     run,
+    title,
+    isQuestionOpen,
     serverNames,
     figureContent,
     notes,
@@ -37,25 +39,29 @@ export function createRangeExportMethods(context: MethodContext): RpcMethods<Ran
   }: RunToTell): Promise<ParseResult<StoryFilm>> {
     // The other figures need the notation, which a slide doesn't.
     const { filmStory } = await importWhenAvailable(() => import('#figures/story/tell.ts'));
-    const key = JSON.stringify([run, serverNames, figureContent, notes, noteCount]);
+    const key = JSON.stringify([run, title, isQuestionOpen, serverNames, figureContent, notes, noteCount]);
     if (lastFilm?.key === key) return lastFilm.film;
     const { now, events } = notes.at(-1)!.moment;
     const history = openHistoryAt(run, { at: now, events }, replayOptions().isOutOfTime, context.historyOptions);
     if (history.end.events < events) return { ok: false, problem: 'The run is too long for a figure.' };
-    const tell = (told: typeof notes) =>
-      filmStory({
-        title: '',
-        serverNames,
-        figureContent,
-        history,
-        notes: told,
-        eventCount: told.at(-1)!.moment.events,
-      });
-    const whole = tell(notes);
+    const source = { title, serverNames, figureContent, history, notes, eventCount: events };
+    const whole = filmStory(source);
     if (!whole.ok) return whole;
-    const told = noteCount === notes.length ? whole : tell(notes.slice(0, noteCount));
+    const told =
+      noteCount === notes.length && !isQuestionOpen
+        ? whole
+        : filmStory({
+            ...source,
+            ...(isQuestionOpen && { title: '', figureContent: { ...figureContent, checked: [] } }),
+            notes: notes.slice(0, noteCount),
+            eventCount: notes[noteCount - 1]!.moment.events,
+          });
+    // A slide has its own headline instead of the title.
     const { defaultKind, colorTerms } = whole.story;
-    lastFilm = { key, film: told.ok ? { ...told, story: { ...told.story, defaultKind, colorTerms } } : told };
+    lastFilm = {
+      key,
+      film: told.ok ? { ...told, story: { ...told.story, title: '', defaultKind, colorTerms } } : told,
+    };
     return lastFilm.film;
   }
 

@@ -13,16 +13,25 @@ import type { Scenario } from '#formats/scenario/types.ts';
 import { DISABLED_RULE_IDS } from '#raft/disabled-rules/index.ts';
 import { CHECKS, OPTIONS, PRESETS, SETTINGS } from '#sim/index.ts';
 import { READ_MODE_IDS } from '#sim/settings/read-modes.ts';
+import { endingsOf } from '#formats/scenario/endings.ts';
+import { checkSubjectsOf } from '#formats/scenario/runner/check-subjects.ts';
 import type { RpcMethods } from '../../rpc/server.ts';
 import { readScenario } from '#formats/scenario/notation/read.ts';
 import { toRecording } from '../queries/recording.ts';
 import { withOtherEndings } from '../queries/scenario-export.ts';
 import { EMPTY_STORY, playText } from '../story-text/played-text.ts';
-import type { StoryTextApi } from '../story-text/types.ts';
+import type { StoryTextApi, UpdatedText } from '../story-text/types.ts';
 import { currentHistory } from '../session/session.ts';
 import { MAX_REPLAY_MS, type MethodContext, requireSession } from './context.ts';
 
 const idsOf = (items: readonly { readonly id: string }[]): readonly string[] => items.map(({ id }) => id);
+
+const readableText = (text: string, scenario: Scenario): UpdatedText => ({
+  text,
+  isRecording: false,
+  isReadable: true,
+  checked: endingsOf(scenario).map(checkSubjectsOf),
+});
 
 export function createStoryTextMethods(context: MethodContext): RpcMethods<StoryTextApi> {
   const runOptions = (): ScenarioRunOptions => ({
@@ -47,7 +56,8 @@ export function createStoryTextMethods(context: MethodContext): RpcMethods<Story
       const isBlank = text.trim() === '';
       const { scenario: typed, problems } = readBeginning(isBlank ? EMPTY_STORY : text);
       const kept = { text, isRecording: false, isReadable: problems.length === 0 };
-      if (typed === null || isUnchanged) return kept;
+      if (typed === null) return kept;
+      if (isUnchanged) return kept.isReadable ? readableText(text, typed) : kept;
       const session = requireSession(context);
       const history = currentHistory(session);
       const recording = toRecording(history, options);
@@ -58,7 +68,10 @@ export function createStoryTextMethods(context: MethodContext): RpcMethods<Story
           ? update(text, typed, run)
           : printStory(withOtherEndings(run, history, options, session.branches.list));
       // The notation can't say everything that JSON can, such as a headline whose caption is only a space.
-      return { ...kept, text: updated, isReadable: kept.isReadable && readScenario(updated).ok };
+      const read = readScenario(updated);
+      return kept.isReadable && read.ok
+        ? readableText(updated, read.scenario)
+        : { ...kept, text: updated, isReadable: false };
     },
     getStoryWords: () => ({
       examples: STEP_PHRASES.map(({ example }) => example),

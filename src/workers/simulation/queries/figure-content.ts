@@ -1,5 +1,5 @@
-/** Places a story's `show:` and `begin` lines on one branch. */
-import { type FigureContent, startStepIdsOf } from '#formats/scenario/figure-content.ts';
+/** Places a story's `show:` and `begin` lines, and the subjects of its checks, on one branch. */
+import { checkSubjectsOn, type FigureContent, hasSubjects, startStepIdsOf } from '#formats/scenario/figure-content.ts';
 import type { RunPosition, ScenarioRecording } from '#formats/scenario/file/recorder.ts';
 import { keysOfSteps, standardShowName } from '#formats/scenario/show-names.ts';
 import type { Run } from '#sim/index.ts';
@@ -8,12 +8,14 @@ import { actionsAmong } from '#sim/steps/recorded.ts';
 
 /** `endOfStep` returns an empty list if the branch lacks the step. */
 export function recordFigureContent(
-  { commands }: Run,
+  run: Run,
   content: FigureContent | undefined,
   endOfStep: (stepId: number) => readonly RunPosition[],
-): Pick<ScenarioRecording, 'show' | 'showMarks' | 'startActionCount' | 'setupEnd'> {
+): Pick<ScenarioRecording, 'show' | 'showMarks' | 'checked' | 'startActionCount' | 'setupEnd'> {
   if (content === undefined) return {};
   const { show = [], marks = [], setupStepIds } = content;
+  const { commands } = run;
+  const subjects = checkSubjectsOn(run, content);
   const ids = commands.flatMap(({ name, args }) => (name === 'step' ? args.id : []));
   const countUpTo = (own: readonly number[]): number => ids.findLastIndex((id) => own.includes(id)) + 1;
   const keys = keysOfSteps(
@@ -33,6 +35,7 @@ export function recordFigureContent(
     showMarks: marks.flatMap((mark) =>
       known(mark.show).length > 0 ? endOfStep(mark.stepId).map((end) => ({ ...end, show: known(mark.show) })) : [],
     ),
+    ...(hasSubjects(subjects) && { checked: [subjects] }),
     startActionCount: Math.min(countUpTo(startStepIdsOf(content)), setupCount ?? Infinity),
     ...(setupEnd && { setupEnd }),
   };

@@ -1,7 +1,7 @@
 /** Works out what the figures of a story say. This module is loaded on demand. */
 import { storyAsMarkdown } from '#figures/output/markdown.ts';
 import { tellEndings } from '#figures/story/endings.ts';
-import { checksOf, type ScenarioSource, storySourceOf, withFigureCaptions } from '#figures/story/from-scenario.ts';
+import { type ScenarioSource, storySourceOf, withFigureCaptions } from '#figures/story/from-scenario.ts';
 import { withOneSetupNote } from '#figures/story/setup-note.ts';
 import { momentOfBegin } from '#figures/story/setup.ts';
 import { type StorySource, tellStory } from '#figures/story/tell.ts';
@@ -27,14 +27,14 @@ export function tellScenario(text: string, options: ScenarioRunOptions): ParseRe
   return told.ok ? { ...told, setting: source.scenario.figure } : told;
 }
 
-/** A run doesn't record its story's checks, so they come from the text, if that has no errors. It also knows whether an edit has kept the `start` lines. */
+/** The text, if it has no errors, knows whether an edit has kept the `start` lines. */
 export function tellTypedRun(run: StorySource, text: string | undefined): ParseResult<{ readonly story: Story }> {
   const source = { ...run, notes: withOneSetupNote(run.notes, momentOfBegin(run.history, run.figureContent)) };
   const parsed = text === undefined ? null : readScenario(text);
   if (!parsed?.ok) return tellStory(source);
   const { title, startActionCount: startStepCount = 0 } = parsed.scenario;
   const figureContent = { ...source.figureContent, startStepCount };
-  return tellStory({ ...source, title, figureContent, checks: checksOf(parsed.scenario) });
+  return tellStory({ ...source, title, figureContent });
 }
 
 export function tellFilm(text: string, options: ScenarioRunOptions): ParseResult<WholeFilm> {

@@ -1,6 +1,7 @@
 /** Exports a run as a scenario, with its other branches as alternative endings. This module is loaded on demand. */
 import { isEndingName } from '#formats/scenario/endings.ts';
 import type { ExportedNote } from '#formats/scenario/exported-story.ts';
+import { hasSubjects } from '#formats/scenario/figure-content.ts';
 import { recordReadableScenario } from '#formats/scenario/file/readable-recorder.ts';
 import { MAX_ENDINGS } from '#formats/scenario/file/schema.ts';
 import { writeScenario } from '#formats/scenario/file/writer.ts';
@@ -61,8 +62,10 @@ export function withOtherEndings(
   const chosen = ordered.indexOf(shown);
   // A key can be known in only one of the endings.
   const show = [...new Set(ordered.flatMap((scenario) => scenario.show ?? []))];
+  const checked = ordered.map((scenario) => scenario.checked?.[0] ?? {});
   return {
     ...shown,
+    ...(checked.some(hasSubjects) && { checked }),
     ...(show.length > 0 && { show }),
     ...(shown.startActionCount && { startActionCount: Math.min(shown.startActionCount, sharedActionCount) }),
     steps: [...shared, ...endings[chosen]!],

@@ -1,5 +1,6 @@
 /** Plays a story's alternative endings, and joins them as the branches of one run. This module loads on demand. */
 import { endingName, endingsOf } from '#formats/scenario/endings.ts';
+import { checkSubjectsOn, type FigureContent, hasSubjects } from '#formats/scenario/figure-content.ts';
 import type { ScenarioRunOptions } from '#formats/scenario/runner/run-state.ts';
 import { runScenarioWithHistory } from '#formats/scenario/runner/runner.ts';
 import type { ScenarioWithHistory } from '#formats/scenario/runner/script.ts';
@@ -47,10 +48,20 @@ export function joinAsBranches(scenario: Scenario, played: readonly ScenarioWith
   const showMarks = endings.flatMap(({ result }, position) =>
     (result.figureContent?.marks ?? []).filter(({ stepId }) => position === 0 || stepId > sharedCount),
   );
+  const checked = endings.map(({ result: { run, figureContent } }, position) => ({
+    ...(position > 0 && {
+      stepIds: run.commands.flatMap(({ name, args }) => (name === 'step' && args.id > sharedCount ? args.id : [])),
+    }),
+    subjects: checkSubjectsOn(run, figureContent),
+  }));
+  const ofAllEndings: FigureContent = {
+    ...(showMarks.length > 0 && { marks: showMarks }),
+    ...(checked.some(({ subjects }) => hasSubjects(subjects)) && { checked }),
+  };
   return endings.map(({ result, stepEnds }, position) => ({
     result: {
       ...result,
-      ...(showMarks.length > 0 && { figureContent: { ...result.figureContent, marks: showMarks } }),
+      ...(Object.keys(ofAllEndings).length > 0 && { figureContent: { ...result.figureContent, ...ofAllEndings } }),
       ...(marks.length > 0 && { panels: { isAutomatic, marks } }),
     },
     stepEnds,

@@ -1,5 +1,5 @@
 import type { ExportedNote } from '#formats/scenario/exported-story.ts';
-import type { FigureContent } from '#formats/scenario/figure-content.ts';
+import type { CheckSubjects, FigureContent } from '#formats/scenario/figure-content.ts';
 import type { FigureSetting } from '#formats/scenario/figure-setting.ts';
 import type { Caption } from '#formats/scenario/panel-choices.ts';
 import type { PanelChoices, ScenarioResult, StepCaption, StoryStep } from '#formats/scenario/types.ts';
@@ -79,6 +79,8 @@ export interface UpdatedText {
   readonly isRecording: boolean;
   /** Whether every line can be read. */
   readonly isReadable: boolean;
+  /** What the checks of each ending are about, if the text is readable. */
+  readonly checked?: readonly CheckSubjects[];
 }
 
 /** The words that completion offers. A verb comes with an example, which calls the servers S1, S2 and S3. */

@@ -1,0 +1,57 @@
+/** Finds what a scenario's checks are about, for its figures. */
+import { isRecord } from '#sim/util/validation.ts';
+import { CHECK_SUBJECT_KINDS, type CheckSubjects, SHOW_LIMITS } from '../figure-content.ts';
+import type { ShowTopic } from '../show-names.ts';
+import type { Scenario, ScenarioExpectation } from '../types.ts';
+
+type CheckName = ScenarioExpectation['name'];
+
+const VARIABLES: Readonly<Partial<Record<CheckName, ShowTopic>>> = {
+  commitIndex: 'commitIndex',
+  currentCommitIndex: 'commitIndex',
+  votedFor: 'votedFor',
+  nextIndex: 'nextIndex',
+  matchIndex: 'matchIndex',
+};
+const ENTRY_CHECKS: readonly CheckName[] = ['hasEntry', 'isCommitted', 'executed', 'executedTwice'];
+
+/** The innermost keys of a value, or its texts. */
+function leavesOf(value: unknown): readonly string[] {
+  if (Array.isArray(value)) return value.flatMap(leavesOf);
+  if (!isRecord(value)) return typeof value === 'string' ? [value] : [];
+  return Object.entries(value).flatMap(([key, part]) =>
+    typeof part === 'object' && part !== null ? leavesOf(part) : key,
+  );
+}
+
+/** The first check for a violation decides which one a figure states. */
+function expectedViolations(checks: readonly ScenarioExpectation[]): readonly string[] {
+  const first = checks.find(({ name, value }) => name === 'breaks' || (name === 'linearizable' && value === false));
+  return first === undefined ? [] : first.name === 'breaks' ? (first.value as readonly string[]) : ['linearizability'];
+}
+
+/** Covers the chosen ending, and stays within the limits of a link. */
+export function checkSubjectsOf(scenario: Scenario): CheckSubjects {
+  const { steps, isStepByStep, checked, fork } = scenario;
+  // A timed scenario has its point in its final checks.
+  const checks = (isStepByStep ? [...steps, scenario] : [scenario, ...steps]).flatMap(({ expect }) => expect);
+  const namedIn = (...names: readonly CheckName[]): readonly string[] =>
+    checks.flatMap(({ name, value }) => (names.includes(name) ? leavesOf(value) : []));
+  const found: Required<CheckSubjects> = {
+    variables: checks.flatMap(({ name }) => VARIABLES[name] ?? []),
+    entries: namedIn(...ENTRY_CHECKS).map((entry) => entry.replaceAll(' ', '')),
+    keys: namedIn('value', 'valueAt'),
+    keysAtServers: namedIn('valueAt'),
+    clients: namedIn('response', 'waiting'),
+    violations: expectedViolations(checks),
+  };
+  const stored = checked?.[fork?.chosen ?? 0];
+  return Object.fromEntries(
+    CHECK_SUBJECT_KINDS.flatMap((kind) => {
+      const names = [...new Set([...found[kind], ...(stored?.[kind] ?? [])])]
+        .filter(({ length }) => length <= SHOW_LIMITS.nameLength)
+        .slice(0, SHOW_LIMITS.names);
+      return names.length > 0 ? [[kind, names]] : [];
+    }),
+  );
+}
