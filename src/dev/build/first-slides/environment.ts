@@ -20,6 +20,8 @@ export const browserEnvironment: Partial<StoreEnvironment> = {
     serveRpc(port2, createCachingService());
     return Object.assign(port1, { terminate: ignore });
   },
+  // A built slide is for a first visit, so storage works and is empty.
+  storage: () => ({ getItem: () => null, setItem: ignore, removeItem: ignore }),
   setTimer: () => ignore,
   realTime: () => 0,
   isPageHidden: () => false,

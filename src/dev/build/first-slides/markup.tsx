@@ -30,8 +30,8 @@ export async function render(): Promise<Map<string, string>> {
   const reader = await loadReader();
   Object.assign(globalThis, { window: new EventTarget() });
   async function add(name: string, opening: Promise<string>, layout: ReactNode): Promise<void> {
-    const problem = await opening;
-    if (problem !== '') throw new Error(`${name}: ${problem}`);
+    const problem = (await opening) || appStore.store.getState().notices[0]?.text;
+    if (problem) throw new Error(`${name}: ${problem}`);
     const { lesson } = appStore.store.getState().lesson!;
     const [slide] = slidesOf(lesson);
     // A figure and a board are laid out for the exact size of their box, and a comparison is drawn from the open run.
