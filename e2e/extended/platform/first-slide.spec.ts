@@ -1,4 +1,6 @@
 import type { Locator, Page } from 'playwright/test';
+import { readFiles } from '#cli/server/static-files.ts';
+import { repositoryRoot } from '#dev/setup/install.mjs';
 import { holdBack } from '../../support/hold-back.ts';
 import { expect, test } from '../../support/test.ts';
 import { barButton, expectStep } from '../../support/viewer.ts';
@@ -57,6 +59,25 @@ for (const [width, height] of [
       await expect(appPicture(page)).toBeVisible();
       expect(await describeViewer(page)).toEqual(built);
     });
+
+test('no built slide has a notice', () => {
+  const slides = [...readFiles(`${repositoryRoot}/dist/first-slides`)];
+  const emptyNotices = /<ul [^>]*aria-label="Notifications"[^>]*><\/ul>/;
+  expect(slides.length).toBeGreaterThan(200);
+  expect(slides.filter(([, file]) => !emptyNotices.test(JSON.parse(String(file)).frame)).map(([name]) => name)).toEqual(
+    [],
+  );
+});
+
+for (const link of ['figure-8', 'lesson/several-copies', 'lesson/catching-up', 'lesson/figure-8-rule', 'lesson/leases'])
+  test(`the built slide of ${link} has the same text as the whole running page`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    const loadApp = await openBuiltSlide(page, link);
+    const builtText = await builtSlide(page).innerText();
+    await loadApp();
+    await expect(appPicture(page)).toBeVisible();
+    await expect(page.locator('#root')).toHaveText(builtText, { useInnerText: true });
+  });
 
 for (const [input, slide, act] of [
   ['a click on Next', 2, (page: Page) => page.getByRole('button', { name: 'Next' }).click()],
