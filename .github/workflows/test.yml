@@ -20,7 +20,11 @@ jobs:
       matrix:
         # The oldest supported version, and the one that builds the site in pages.yml.
         node: [20, 24]
-        script: [test, 'test:extended']
+        script:
+          - test
+          - test:extended -- --part slow
+          - test:extended -- --part browser:1/2
+          - test:extended -- --part browser:2/2
     runs-on: ubuntu-latest
     timeout-minutes: 60
     # When run as root on Debian, the tests install the browsers they need.

@@ -1,23 +1,24 @@
 // `npm test`, and `npm run test:extended` with `--extended`. Both install missing packages, so they work in a fresh clone.
 import { spawnSync } from 'node:child_process';
+import { errorLine } from '#cli/escape-controls.mjs';
 import { installMissingPackages, requireSupportedNode } from './setup/install.mjs';
+import { commandsFor } from './setup/test-suites.mjs';
 
-const FAST_SUITE = ['npm run format:check', 'npm run lint', 'npm run types', 'npm run test:unit', 'npm run test:e2e'];
-const EXTENDED_SUITE = [
-  'vitest run --mode=slow --tagsFilter=slow',
-  'playwright test -c e2e --project=extended --project=cross-browser',
-];
-
-const options = process.argv.slice(2);
-if (options.some((option) => option !== '--extended')) {
-  console.error('This script runs all tests. To select some, use `npx vitest run` or `npx playwright test -c e2e`.');
-  process.exit(2);
-}
+const commands = readCommands();
 requireSupportedNode();
 installMissingPackages();
 
-for (const command of options.includes('--extended') ? EXTENDED_SUITE : FAST_SUITE) {
+for (const command of commands) {
   if (spawnSync(command, { shell: true, stdio: 'inherit' }).status === 0) continue;
   console.error(`Failed: ${command}`);
   process.exit(1);
+}
+
+function readCommands() {
+  try {
+    return commandsFor(process.argv.slice(2));
+  } catch (error) {
+    console.error(errorLine(error));
+    return process.exit(2);
+  }
 }

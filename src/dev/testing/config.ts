@@ -1,6 +1,6 @@
 /** Vitest's configuration. The modes `fast` and `slow` select the files of the two suites. */
 import { availableParallelism } from 'node:os';
-import type { PluginOption } from 'vite';
+import type { Plugin, PluginOption } from 'vite';
 import type { TestProjectInlineConfiguration, TestUserConfig } from 'vitest/config';
 import type { ProjectConfig } from 'vitest/node';
 import { V8_OPTIONS } from '../setup/v8-options.mjs';
@@ -17,6 +17,7 @@ const SHARED_OPTIONS = {
   alias: { 'opentype.js': 'opentype.js/dist/opentype.mjs' },
   // Vitest empties other style sheets, but figures read their colors from this one.
   css: { include: [/tokens\.css\?raw$/] },
+  experimental: { fsModuleCache: true },
   restoreMocks: true,
   // No test asserts on speed, so the timeout is long enough for a slow machine.
   testTimeout: 120_000,
@@ -30,9 +31,19 @@ const SHARED_OPTIONS = {
   ],
 } satisfies ProjectConfig;
 
+/** A cached module is reused while its own text is unchanged, but a glob depends on other files. */
+const uncachedModules: Plugin = {
+  name: 'uncached-modules',
+  configureVitest: ({ experimental_defineCacheKeyGenerator: defineCacheKey }) =>
+    defineCacheKey(({ sourceCode }) =>
+      // Vitest itself finds only the calls that have no type argument.
+      sourceCode.includes('import.meta.glob') ? false : undefined,
+    ),
+};
+
 export function testConfig(mode: string, sourcePlugins: () => PluginOption): TestUserConfig {
   const project = (ending: string, options: ProjectConfig): TestProjectInlineConfiguration => ({
-    plugins: [sourcePlugins()],
+    plugins: [sourcePlugins(), uncachedModules],
     test: {
       ...SHARED_OPTIONS,
       ...options,
