@@ -1,25 +1,22 @@
 import react from '@vitejs/plugin-react';
 import type { BuildEnvironmentOptions, PluginOption, Rolldown, UserConfig } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { articles } from './src/dev/build/articles.ts';
-import { essay } from './src/dev/build/essay.ts';
-import { serviceWorker } from './src/dev/build/service-worker.ts';
+import { articlesInDevelopment } from './src/dev/build/articles.ts';
+import { essayInDevelopment } from './src/dev/build/essay.ts';
 import { chunkLoader } from './src/dev/build/chunk-loader.ts';
 import { checkChunkFiles, compileHints, PAGE_CHUNKS, WORKER_CHUNKS } from './src/dev/build/chunks.ts';
 import { contentSecurityPolicy } from './src/dev/build/content-security-policy.ts';
 import { downloadPlan } from './src/dev/build/download-plan.ts';
 import { firstScreen } from './src/dev/build/first-screen.ts';
-import { firstSlides } from './src/dev/build/first-slides/plugin.ts';
 import { inlineIcon } from './src/dev/build/inline-icon.ts';
-import { joinPage } from './src/dev/build/join-page.ts';
 import { lessonFiles } from './src/dev/build/lesson-files.ts';
 import { createLicenseNotices } from './src/dev/build/license-notices.mjs';
 import { versionTag } from './src/dev/build/version.mjs';
 import { linkPreview } from './src/dev/build/link-preview.ts';
 import { omitSchemaDescriptions } from './src/dev/build/schema-descriptions.ts';
 import { searchIndex } from './src/dev/build/search-index.ts';
+import { SITE_BUILD_OPTIONS } from './src/dev/build/separate-build.ts';
 import { singleFile } from './src/dev/build/single-file.ts';
-import { sitePackage } from './src/dev/package/plugin.ts';
 import { manualPlugin, manualSections } from './src/dev/build/manual.ts';
 import { testConfig } from './src/dev/testing/config.ts';
 
@@ -40,9 +37,7 @@ const oneChunk: BuildEnvironmentOptions['rolldownOptions'] = {
   checks: { emptyImportMeta: false },
 };
 
-const licenses = createLicenseNotices();
-
-/** `npm run build`: for any static host, under any path. */
+/** The app, for any static host, under any path. `src/dev/build/stages` adds the rest of the site. */
 const hostedBuild: UserConfig = {
   plugins: [
     checkChunkFiles,
@@ -51,39 +46,30 @@ const hostedBuild: UserConfig = {
     contentSecurityPolicy,
     firstScreen,
     downloadPlan,
-    firstSlides(),
-    joinPage(licenses.collector),
-    essay(licenses.collector),
     lessonFiles(),
-    licenses.writer,
     linkPreview,
     manualPlugin(),
     searchIndex(manualSections({ hasManual: true })),
-    articles(),
-    serviceWorker(),
-    sitePackage,
   ],
   build: {
-    // Inlined assets would be data: URLs, which the Content Security Policy blocks.
-    assetsInlineLimit: 0,
     // Otherwise the build compresses hundreds of files only to print their sizes.
     reportCompressedSize: false,
     // Search's index is the largest file.
     chunkSizeWarningLimit: 1300,
-    // Every supported browser has modulepreload.
-    modulePreload: { polyfill: false },
     rolldownOptions: groupedChunks(PAGE_CHUNKS),
   },
   worker: {
     format: 'es',
-    plugins: () => [omitSchemaDescriptions, licenses.collector],
+    plugins: () => [omitSchemaDescriptions],
     rolldownOptions: groupedChunks(WORKER_CHUNKS),
   },
 };
 
+const licenses = createLicenseNotices();
+
 /** `npm run build:single`: one file that opens with a double click. */
 const singleFileBuild: UserConfig = {
-  plugins: singleFile(licenses.text),
+  plugins: [licenses.collector, singleFile(licenses.text)],
   define: { 'import.meta.env.VITE_SINGLE': 'true' },
   publicDir: false,
   build: {
@@ -97,14 +83,27 @@ const singleFileBuild: UserConfig = {
   worker: { format: 'iife', plugins: () => [licenses.collector], rolldownOptions: oneChunk },
 };
 
+/** `npm run dev`. Without bundling, a page would need almost 2,000 requests. */
+const developmentServer: UserConfig = {
+  plugins: [essayInDevelopment, articlesInDevelopment, manualPlugin()],
+  experimental: { bundledDev: true },
+  build: { rolldownOptions: { external: UNUSED_PACKAGES, input: { index: 'index.html', join: 'join.html' } } },
+  worker: { format: 'es' },
+};
+
+const CONFIG_BY_MODE: Readonly<Record<string, UserConfig>> = {
+  single: singleFileBuild,
+  development: developmentServer,
+};
+
 export default defineConfig(({ mode }) => {
-  const { plugins, build, ...rest } = mode === 'single' ? singleFileBuild : hostedBuild;
+  const { plugins, build, ...rest } = CONFIG_BY_MODE[mode] ?? hostedBuild;
   const sourcePlugins = (): PluginOption => [react(), manualSections({ hasManual: mode !== 'single' })];
   return {
     ...rest,
-    plugins: [sourcePlugins(), inlineIcon, versionTag, licenses.collector, plugins],
+    plugins: [sourcePlugins(), inlineIcon, versionTag, plugins],
     base: './',
-    build: { target: 'es2022', ...build },
+    build: { ...SITE_BUILD_OPTIONS, ...build },
     test: testConfig(mode, sourcePlugins),
   };
 });

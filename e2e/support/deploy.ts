@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { readFiles } from '#cli/server/static-files.ts';
+import { replaceFolder } from '#dev/build/site.mjs';
 
 const BUILD_FOLDER = join(import.meta.dirname, '../../dist');
 
@@ -29,9 +29,5 @@ export function deploy(folder: string, version: string, editCode = (code: string
     .replace(/(?<=version:`)[0-9a-f]{16}/, version);
   files.set('sw.js', serviceWorker);
 
-  rmSync(folder, { recursive: true, force: true });
-  for (const [path, content] of files) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), content);
-  }
+  replaceFolder(folder, files);
 }

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { startClassroomServer } from '#cli/server/classroom-server.ts';
-import { serveFiles } from '#cli/server/static-files.ts';
+import { readFiles, serveFiles } from '#cli/server/static-files.ts';
 import { freePort } from './free-port.ts';
 import { test as base } from './test.ts';
 
@@ -34,7 +34,7 @@ export const test = base.extend<{ relay: Relay }>({
 async function startRelay(): Promise<Relay> {
   const port = await freePort();
   const start = (key: string) =>
-    startClassroomServer(serveFiles(SITE), {
+    startClassroomServer(serveFiles(readFiles(SITE)), {
       host: '127.0.0.1',
       port,
       mayChangePort: false,

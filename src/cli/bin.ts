@@ -8,15 +8,14 @@ import { asksForWebServer } from './server/listen-options.mjs';
 import { asksForVersion } from './version.mjs';
 
 const program = fileURLToPath(import.meta.url);
-// In a clone, `npm start` has already named itself.
 process.env['RAFTARIUM_COMMAND'] ??= shellCommandToRunPackage(program, process.env['npm_command'] !== undefined);
 const args = process.argv.slice(2);
 if (asksForVersion(args)) {
   const page = readFileSync(join(dirname(program), 'page/index.html'), 'utf8');
   console.log(/name="generator" content="(.*?)"/.exec(page)![1]);
 } else if (args.length === 0 || asksForWebServer(args)) {
-  const { serve } = await import('./server/serve.ts');
-  await serve(dirname(program), args);
+  const { servePackage } = await import('./server/serve.ts');
+  await servePackage(dirname(program), args);
 } else {
   // Resolve paths from the current directory. When another package's npm script calls this command, npm sets `INIT_CWD`
   // to the directory where npm was started, but the script's paths are relative to its own package.

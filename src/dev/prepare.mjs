@@ -3,6 +3,6 @@
 import { isDevelopmentInstall, repositoryRoot } from './setup/install.mjs';
 
 if (!isDevelopmentInstall(process.env)) {
-  const { buildPackage } = await import('./package/build.mjs');
+  const { buildPackage } = await import('./build/site.mjs');
   await buildPackage(repositoryRoot);
 }

@@ -7,7 +7,7 @@ import { asksForWebServer } from '#cli/server/listen-options.mjs';
 import { asksForVersion } from '#cli/version.mjs';
 import { buildIfChanged } from './build/sources.mjs';
 import { describeVersion } from './build/version.mjs';
-import { servePackage } from './serve-package.mjs';
+import { serveSite } from './serve-site.mjs';
 import { missingPackages, requireSupportedNode, repositoryRoot } from './setup/install.mjs';
 
 requireSupportedNode();
@@ -20,7 +20,7 @@ const sourceFolders = readdirSync(`${repositoryRoot}/src`, { withFileTypes: true
 
 const args = process.argv.slice(2);
 if (asksForVersion(args)) console.log(describeVersion());
-else if (asksForWebServer(args)) await servePackage(args);
+else if (asksForWebServer(args)) await serveSite(args);
 else {
   await buildIfChanged(cache, [...sourceFolders, 'src/dev/raftarium.mjs'], rebuild);
   // The CLI prints this command in its help and its hints.

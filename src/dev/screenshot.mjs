@@ -1,5 +1,5 @@
 // `npm run screenshot` makes the manual's screenshots and the image for link previews in the built app.
-import { buildApp } from './build/app.mjs';
+import { buildSite } from './build/site.mjs';
 import { installMissingPackages, requireSupportedNode, repositoryRoot } from './setup/install.mjs';
 import { withPage } from './browser/with-page.mjs';
 
@@ -9,7 +9,7 @@ const LIVE_PARTITION =
 
 requireSupportedNode();
 installMissingPackages();
-await buildApp();
+await buildSite();
 await withPage(`${repositoryRoot}/dist`, { width: 1366, height: 700 }, async (page, url) => {
   await page.goto(url + LIVE_PARTITION, { waitUntil: 'networkidle' });
   await page.getByRole('gridcell').first().waitFor();

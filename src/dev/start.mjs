@@ -2,7 +2,7 @@
 // a fresh clone.
 import { errorLine } from '#cli/escape-controls.mjs';
 import { restoreNpmArguments, readListenOptions } from '#cli/server/listen-options.mjs';
-import { servePackage } from './serve-package.mjs';
+import { serveSite } from './serve-site.mjs';
 import { installMissingPackages, requireSupportedNode, repositoryRoot } from './setup/install.mjs';
 
 /** The production build's service worker outlives its server, so the development server's page removes it. */
@@ -22,7 +22,7 @@ requireSupportedNode();
 const isDevelopment = process.argv[2] === '--dev';
 const args = restoreNpmArguments(process.argv.slice(isDevelopment ? 3 : 2), process.env);
 const options = readArguments();
-await (isDevelopment && !options.isClassroom ? serveSources(options) : servePackage(args));
+await (isDevelopment && !options.isClassroom ? serveSources(options) : serveSite(args));
 
 function readArguments() {
   try {

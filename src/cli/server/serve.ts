@@ -16,14 +16,23 @@ import { DEFAULT_PORT, startWebServer } from './web-server.ts';
 const ALL_INTERFACES = true;
 
 /** @param folder the package's `package/dist` folder */
-export async function serve(folder: string, args: readonly string[]): Promise<void> {
+export const servePackage = (folder: string, args: readonly string[]): Promise<boolean> =>
+  serve(
+    () => serveFiles(readFiles(join(folder, 'page')), filesForServingPackage(join(folder, '../..'), readFiles(folder))),
+    args,
+  );
+
+/** Resolves with whether the server has started. */
+export async function serve(openSite: () => RequestListener, args: readonly string[]): Promise<boolean> {
   const { options, instructorKey } = readSettings(args);
   try {
-    const site = serveFiles(join(folder, 'page'), filesForServingPackage(join(folder, '../..'), readFiles(folder)));
+    const site = openSite();
     await (options.isClassroom ? serveClassroom(site, options, instructorKey) : servePage(site, options));
+    return true;
   } catch (error) {
     console.error(`Cannot start the web server: ${errorLine(error)}`);
     process.exitCode = EXIT_CODES.failure;
+    return false;
   }
 }
 

@@ -33,13 +33,21 @@ interface StaticFile {
   compressed?: Buffer;
 }
 
-export function serveFiles(folder: string, generatedFiles: GeneratedFiles = new Map()): RequestListener {
+/** Returns the path in the site of the file that a request asks for. */
+export function filePathOf(url: string): string {
+  const [path = ''] = url.split('?', 1);
+  return (path.endsWith('/') ? `${path}index.html` : path.replace(PACKAGE_HASH, '')).slice(1);
+}
+
+export function serveFiles(
+  contents: ReadonlyMap<string, Buffer>,
+  generatedFiles: GeneratedFiles = new Map(),
+): RequestListener {
   const files = new Map<string, StaticFile>();
-  for (const [path, content] of readFiles(folder)) files.set(`/${path}`, { read: () => content });
-  for (const [path, read] of generatedFiles) files.set(`/${path}`, { read });
+  for (const [path, content] of contents) files.set(path, { read: () => content });
+  for (const [path, read] of generatedFiles) files.set(path, { read });
   return ({ method = '', url = '', headers }, response) => {
-    const [path = ''] = url.split('?', 1);
-    const name = path.endsWith('/') ? `${path}index.html` : path.replace(PACKAGE_HASH, '');
+    const name = filePathOf(url);
     const file = files.get(name);
     if (method !== 'GET' && method !== 'HEAD') return void response.writeHead(405, { allow: 'GET, HEAD' }).end();
     if (file === undefined) return void response.writeHead(404).end();
@@ -47,7 +55,7 @@ export function serveFiles(folder: string, generatedFiles: GeneratedFiles = new 
     file.content ??= file.read();
     file.etag ??= `W/"${createHash('sha256').update(file.content).digest('base64url')}"`;
     // The names of assets contain a hash. For other files, `no-cache` makes a new version visible immediately.
-    response.setHeader('cache-control', name.startsWith('/assets/') ? 'max-age=31536000, immutable' : 'no-cache');
+    response.setHeader('cache-control', name.startsWith('assets/') ? 'max-age=31536000, immutable' : 'no-cache');
     response.setHeader('etag', file.etag).setHeader('vary', 'accept-encoding');
     if (headers['if-none-match'] === file.etag) return void response.writeHead(304).end();
 

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createTempFolder } from '../testing/session.ts';
 import { startClassroomServer } from './classroom-server.ts';
 import { clientAddress, isSameOrigin } from './relay/request-source.ts';
-import { serveFiles } from './static-files.ts';
+import { readFiles, serveFiles } from './static-files.ts';
 import { networkAddresses, startWebServer, type WebServer } from './web-server.ts';
 
 const files = createTempFolder();
@@ -19,7 +19,7 @@ beforeAll(async () => {
   files.writeFile('page/raftarium.tgz', 'the package');
   files.writeFile('secret.txt', 'outside the served folder');
   const options = { host: '127.0.0.1', port: 0, mayChangePort: false, key: 'key', trustsProxy: false, log() {} };
-  web = await startClassroomServer(serveFiles(files.path('page')), options);
+  web = await startClassroomServer(serveFiles(readFiles(files.path('page'))), options);
 });
 afterAll(async () => {
   await web.close();

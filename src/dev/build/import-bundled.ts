@@ -50,4 +50,4 @@ export async function callRenderInThread<Result>(moduleUrl: string, options?: ob
 
 /** Runs a module of the app during the build. */
 export const importBundled = async <Module>(file: string, plugins: Plugin[]): Promise<Module> =>
-  import((await bundleForNode(file, plugins)).moduleUrl) as Promise<Module>;
+  import(/* @vite-ignore */ (await bundleForNode(file, plugins)).moduleUrl) as Promise<Module>;

@@ -1,6 +1,6 @@
 // Generates the license notices of a build. Vite's `build.license` leaves out workers, nested builds and fonts.
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { normalizePath } from 'vite';
 import { repositoryRoot } from '../setup/install.mjs';
 
@@ -11,18 +11,18 @@ const SEPARATOR = `\n\n${'='.repeat(80)}\n\n`;
 /** @param {string} folder @param {string} name */
 const readText = (folder, name) => readFileSync(join(folder, name), 'utf8').trim();
 
-export function createLicenseNotices() {
-  /**
-   * The copyright comments in each bundled package, by its folder. They credit the code that a package has copied from
-   * others, and minifying removes them.
-   * @type {Map<string, Set<string>>}
-   */
-  const commentsByPackage = new Map();
+export const LICENSES_FILE = 'licenses.txt';
 
+/**
+ * @param {Map<string, Set<string>>} commentsByPackage collects the copyright comments in each bundled package, by its
+ * folder in the repository. They credit the code that a package has copied from others, and minifying removes them.
+ */
+export function createLicenseNotices(commentsByPackage = new Map()) {
   /** @param {string} id @param {string} code */
   function addFile(id, code) {
-    const folder = PACKAGE_FOLDER.exec(id)?.[0];
-    if (folder === undefined) return;
+    const fullPath = PACKAGE_FOLDER.exec(id)?.[0];
+    if (fullPath === undefined) return;
+    const folder = relative(repositoryRoot, fullPath);
     const comments = (code.match(/^\s*\/\*[*!][^]*?\*\//gm) ?? []).filter((text) => /@license|^\s*\/\*!/.test(text));
     commentsByPackage.set(
       folder,
@@ -34,8 +34,11 @@ export function createLicenseNotices() {
     `${[
       `Raftarium\n\n${readText(repositoryRoot, 'LICENSE')}`,
       `The Atkinson Hyperlegible fonts\n\n${readText(repositoryRoot, 'src/ui/kit/fonts/OFL.txt')}`,
-      ...[...commentsByPackage].map(([folder, comments]) => noticeOf(folder, comments)).sort(),
+      ...[...commentsByPackage].map(([folder, comments]) => noticeOf(resolve(repositoryRoot, folder), comments)).sort(),
     ].join(SEPARATOR)}\n`;
+
+  // With a byte order mark, a browser reads the file as UTF-8 whatever the host's headers say.
+  const fileText = () => `\uFEFF${text()}`;
 
   /**
    * Add this to each build whose code is shipped.
@@ -53,18 +56,17 @@ export function createLicenseNotices() {
   };
 
   /**
-   * List this after the collector, and after the plugins that run nested builds.
+   * List this after the collector.
    * @type {import('vite').Plugin}
    */
   const writer = {
     name: 'license-writer',
     generateBundle() {
-      // With a byte order mark, a browser reads the file as UTF-8 whatever the host's headers say.
-      this.emitFile({ type: 'asset', fileName: 'licenses.txt', source: `\uFEFF${text()}` });
+      this.emitFile({ type: 'asset', fileName: LICENSES_FILE, source: fileText() });
     },
   };
 
-  return { collector, writer, text };
+  return { collector, writer, text, fileText };
 }
 
 /** @param {string} folder @param {ReadonlySet<string>} comments */

@@ -22,6 +22,13 @@ export const SITE_SOURCES = [
 const BUILD_VARIABLES = ['VITE_ADDRESS', 'PREVIEW_ADDRESS'];
 
 /**
+ * Returns a text that changes whenever a build's result may change.
+ * @param {readonly string[]} sources files and folders, relative to the repository
+ */
+export const describeInputs = (sources) =>
+  JSON.stringify([hashSources(sources), ...BUILD_VARIABLES.map((name) => process.env[name])]);
+
+/**
  * Runs `build`, unless the folder was built from the same sources. Modification times can't tell that, because they miss
  * a deleted file, and change when git checks out the same content again.
  * @param {string} folder the folder that `build` writes
@@ -30,7 +37,7 @@ const BUILD_VARIABLES = ['VITE_ADDRESS', 'PREVIEW_ADDRESS'];
  */
 export async function buildIfChanged(folder, sources, build) {
   const record = `${folder}/.built-from`;
-  const inputs = JSON.stringify([hashSources(sources), ...BUILD_VARIABLES.map((name) => process.env[name])]);
+  const inputs = describeInputs(sources);
   if (existsSync(record) && readFileSync(record, 'utf8') === inputs) return;
   // An interrupted build leaves no record, so it is repeated.
   rmSync(record, { force: true });

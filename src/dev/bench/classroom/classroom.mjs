@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buildPackage } from '../../package/build.mjs';
+import { buildPackage } from '../../build/site.mjs';
 import { runInNode } from '../harness/node-runner.mjs';
 import { showProgress } from '../harness/progress.mjs';
 import { limitRow } from '../harness/limit-row.mjs';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { runnerImport } from 'vite';
 import { launchChromium } from '../../browser/with-page.mjs';
-import { buildApp } from '../../build/app.mjs';
+import { buildSite } from '../../build/site.mjs';
 import { repositoryRoot } from '../../setup/install.mjs';
 import { LONG_WAIT_MS, SHORT_WAIT_MS, withTimeout } from './deadline.mjs';
 import { showProgress } from './progress.mjs';
@@ -32,7 +32,7 @@ import { showProgress } from './progress.mjs';
  */
 export async function withBuilds(otherBuild, use) {
   showProgress('Building the app');
-  await withTimeout(LONG_WAIT_MS, 'the app to build', buildApp());
+  await withTimeout(LONG_WAIT_MS, 'the app to build', buildSite());
   const ownSite = await serveSite(`${repositoryRoot}/dist`);
   const otherSite = otherBuild === undefined ? undefined : await serveSite(otherBuild);
   const browser = await launchChromium();
@@ -77,7 +77,7 @@ export const mergeRowsOfBuilds = ({ own, other }) =>
 async function serveSite(folder) {
   /** @type {{ module: typeof import('#cli/server/static-files.ts') }} */
   const { module } = await runnerImport(`${repositoryRoot}/src/cli/server/static-files.ts`);
-  const respond = module.serveFiles(folder);
+  const respond = module.serveFiles(module.readFiles(folder));
   /** @type {number[]} */
   const responseSizes = [];
   const server = createServer((request, response) => {

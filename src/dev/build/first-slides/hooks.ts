@@ -1,4 +1,4 @@
-/** Effects don't run while React renders to a string, so `plugin.ts` replaces the hooks that load and measure with these. */
+/** Effects don't run while React renders to a string, so `files.ts` replaces the hooks that load and measure with these. */
 import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server.edge';
 import type { ElementSize } from '#ui/hooks/use-size.ts';

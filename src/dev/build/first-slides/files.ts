@@ -1,7 +1,7 @@
-/** A Vite plugin that adds the first slide of each story and lesson to the site, and lists them in index.html. */
+/** Renders the first slide of each story and lesson, and lists them in index.html. */
 import { createHash } from 'node:crypto';
 import { basename, join } from 'node:path';
-import { normalizePath, type Plugin } from 'vite';
+import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { repositoryRoot } from '../../setup/install.mjs';
 import { filesOfChunk } from '../download-plan.ts';
 import { bundleForNode, callRenderInThread } from '../import-bundled.ts';
@@ -45,31 +45,21 @@ const folderOf = (files: Map<string, string>): string =>
     .digest('hex')
     .slice(0, 8)}/`;
 
-export function firstSlides(): Plugin {
-  let pendingFiles: Promise<Map<string, string>>;
-  return {
-    name: 'first-slides',
-    apply: 'build',
-    buildStart() {
-      pendingFiles = renderFirstSlides();
-    },
-    async generateBundle() {
-      const files = await pendingFiles;
-      const folder = folderOf(files);
-      for (const [name, source] of files) this.emitFile({ type: 'asset', fileName: `${folder}${name}.json`, source });
-    },
-    transformIndexHtml: {
-      order: 'post',
-      async handler(html, { bundle = {} }) {
-        const files = await pendingFiles;
-        const stylesOf = (chunk: string): string =>
-          filesOfChunk(chunk, bundle)
-            .filter((file) => file.endsWith('.css') && !html.includes(file))
-            .join();
-        const names = new Set([...files.keys()].map((file) => file.replace(/\.\w+$/, '')));
-        const list = `<meta name="first-slides" content="${[...names].join()}" data-folder="${folderOf(files)}" data-story-styles="${stylesOf('reader')}" data-lesson-styles="${stylesOf('lesson')}" />`;
-        return html.replace('<script>', `${list}\n    <script>`);
-      },
-    },
-  };
+/** The style sheets that each viewer needs, other than those that index.html links to. */
+export type ViewerStyles = Readonly<Record<'story' | 'lesson', readonly string[]>>;
+
+export function viewerStylesIn(bundle: Rolldown.OutputBundle, html: string): ViewerStyles {
+  const stylesOf = (chunk: string): string[] =>
+    filesOfChunk(chunk, bundle).filter((file) => file.endsWith('.css') && !html.includes(file));
+  return { story: stylesOf('reader'), lesson: stylesOf('lesson') };
+}
+
+/** Returns the slides' files, and the new index.html. */
+export async function buildFirstSlides(html: string, styles: ViewerStyles): Promise<Map<string, string>> {
+  const slides = await renderFirstSlides();
+  const folder = folderOf(slides);
+  const names = new Set([...slides.keys()].map((file) => file.replace(/\.\w+$/, '')));
+  const list = `<meta name="first-slides" content="${[...names].join()}" data-folder="${folder}" data-story-styles="${styles.story.join()}" data-lesson-styles="${styles.lesson.join()}" />`;
+  const files = new Map([...slides].map(([name, source]) => [`${folder}${name}.json`, source]));
+  return files.set('index.html', html.replace('<script>', `${list}\n    <script>`));
 }

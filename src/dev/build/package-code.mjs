@@ -1,24 +1,10 @@
-// Builds the npm package: the page, the CLI, and the Raft library with its type declarations.
 import { spawnSync } from 'node:child_process';
-import { copyFileSync } from 'node:fs';
-import { buildPage } from '../build/app.mjs';
-import { createLicenseNotices } from '../build/license-notices.mjs';
-import { bundleForNode } from '../build/node-bundle.mjs';
 import { repositoryRoot } from '../setup/install.mjs';
-
-/** The web page's folder inside the package. Unlike the hosted site, it doesn't contain a copy of the package. */
-export const PACKAGED_PAGE_FOLDER = 'package/dist/page';
-
-/** @param {string} root the package's folder: the repository, or a folder that becomes a copy of the package */
-export async function buildPackage(root) {
-  await buildPackageCode(`${root}/package/dist`);
-  if (root !== repositoryRoot)
-    for (const name of ['package.json', 'LICENSE']) copyFileSync(`${repositoryRoot}/${name}`, `${root}/${name}`);
-  await buildPage(`${root}/${PACKAGED_PAGE_FOLDER}`);
-}
+import { createLicenseNotices } from './license-notices.mjs';
+import { bundleForNode } from './node-bundle.mjs';
 
 /**
- * Builds the CLI and the Raft library, but not the page.
+ * Builds the npm package's CLI, and the Raft library with its type declarations.
  * @param {string} folder the output folder, which is emptied first
  */
 export async function buildPackageCode(folder) {

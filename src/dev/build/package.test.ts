@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { callCli, createTempFolder, scenarioText } from '#cli/testing/session.ts';
 import { repositoryRoot } from '../setup/install.mjs';
-import { buildPackageCode } from './build.mjs';
+import { buildPackageCode } from './package-code.mjs';
 
 // Installs the package into a temporary project, as npm would. A stub replaces the page, which is slow to build.
 

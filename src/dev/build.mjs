@@ -1,0 +1,17 @@
+// `npm run build` writes the complete site to `dist`.
+import { errorLine } from '#cli/escape-controls.mjs';
+import { buildSite } from './build/site.mjs';
+import { installMissingPackages, requireSupportedNode } from './setup/install.mjs';
+
+if (process.argv.length > 2) {
+  console.error('`npm run build` takes no options. It writes dist/, which works under any path.');
+  process.exit(2);
+}
+requireSupportedNode();
+installMissingPackages();
+try {
+  console.log(`Wrote ${(await buildSite()).size} files to dist/.`);
+} catch (error) {
+  console.error(errorLine(error));
+  process.exit(1);
+}

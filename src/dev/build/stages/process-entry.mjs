@@ -1,0 +1,15 @@
+// The process that builds one stage. It receives the earlier stages' results, and sends its own.
+import { once } from 'node:events';
+import { importSource } from '../import-source.mjs';
+
+// The channel closes however the parent ends.
+process.on('disconnect', () => process.kill(process.pid));
+const [earlierResults] = await once(process, 'message');
+try {
+  const builders = await importSource('src/dev/build/stages/builders.ts');
+  process.send?.(await builders[String(process.argv[2])](earlierResults));
+} catch (error) {
+  // A bundled module's URL is its whole code.
+  console.error(String(error instanceof Error ? error.stack : error).replaceAll(/data:text\/javascript\S*/g, 'bundle'));
+  process.exit(1);
+}

@@ -1,0 +1,28 @@
+// Serves the production build from a checkout, with the package's own web server. The app is served as soon as it is built.
+import { errorLine } from '#cli/escape-controls.mjs';
+import { readInstructorKey, readListenOptions } from '#cli/server/listen-options.mjs';
+import { importSource } from './build/import-source.mjs';
+import { openStages } from './build/site.mjs';
+import { installMissingPackages } from './setup/install.mjs';
+
+/** @param {readonly string[]} args the web server's options */
+export async function serveSite(args) {
+  try {
+    // Report mistakes before the build, which takes a while.
+    if (readListenOptions(args).isClassroom) readInstructorKey(process.env);
+  } catch (error) {
+    console.error(errorLine(error));
+    process.exit(2);
+  }
+  installMissingPackages();
+  // The server prints this command in its hints.
+  process.env['RAFTARIUM_COMMAND'] = 'npm start --';
+  const resultOf = openStages({ finishesInBackground: true });
+  try {
+    const [{ serveStages }] = await Promise.all([importSource('src/dev/build/stages/server.ts'), resultOf('app')]);
+    await serveStages(resultOf, args);
+  } catch (error) {
+    console.error(errorLine(error));
+    process.exit(1);
+  }
+}
