@@ -77,6 +77,8 @@ export interface Scene {
   readonly nextMessage?: MessageId | null;
   /** The servers that the heading is about. */
   readonly eventServers?: readonly number[];
+  /** The entries that followers have just stored, if the heading is about them. */
+  readonly newEntries?: readonly { readonly server: number; readonly firstIndex: number; readonly lastIndex: number }[];
   /** Text next to a server, by its id. */
   readonly serverNotes?: Readonly<Record<number, readonly ServerNote[]>>;
   readonly marks?: readonly SceneMark[];

@@ -73,7 +73,8 @@ function textOfSection(start: Moment, end: Moment, isLast: boolean, source: Slid
 function lastSubjectOf(rows: readonly StoryRow[], start: Moment, history: History): EventNews | null {
   for (const { end } of rows.toReversed()) {
     const { top } = newsAt(forkHistory(history, end));
-    if (top?.kind === 'detail' && top.row.id >= start.events) return top;
+    // A read's result is always in the note.
+    if (top?.kind === 'detail' && !top.read && top.row.id >= start.events) return top;
   }
   return null;
 }

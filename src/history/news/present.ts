@@ -1,17 +1,20 @@
 /** Finds the news of a history's present. It never looks at a later event, or at how the present was reached. */
+import { currentSplitVote } from '#sim/analysis/split-vote.ts';
 import { commitsAt } from '#sim/state/commits.ts';
 import { EventMark, KEY_EVENT_MARKS, type SimEvent } from '#sim/state/types.ts';
 import { stepContaining, type World } from '#sim/state/world.ts';
 import { findLastEvent } from '../queries/event-search.ts';
 import { actionFrom, momentAfterAction } from '../record/action-extent.ts';
 import type { History } from '../record/history.ts';
-import { eventById, eventsFrom } from '../record/replay.ts';
-import { NEWS_MARKS, newsOfEvent, topNewsAmong } from './ranking.ts';
-import { repairIn } from './repairs.ts';
+import { momentBefore } from '../record/navigation.ts';
+import { eventById, eventsFrom, worldAt } from '../record/replay.ts';
+import { isStepDown } from '../steps/news.ts';
+import { newsInDetail, newsOfAction } from './action-news.ts';
+import { mayBeNews, NEWS_MARKS, newsOfEvent } from './ranking.ts';
 import { type Deletion, type EventNews, type News, NO_NEWS, outranks } from './types.ts';
 
 /** The search for the last news gives up after this many details, such as followers that learn of a commit. */
-const MAX_SEARCHED_EVENTS = 400;
+const MAX_SEARCHED_EVENTS = 800;
 const MAX_DELETIONS = 9;
 
 export function newsAt(history: History): News {
@@ -21,17 +24,18 @@ export function newsAt(history: History): News {
   const basis = basisOf(world);
   // Details are read from the rules that fired, which another implementation doesn't report.
   const ifKnown = (news: EventNews | null) => (basis === 'nothing' && news?.kind === 'detail' ? null : news);
-  const latest = last.at === world.now ? ifKnown(withRepair(history, last)) : null;
-  const { top, until, deletions, isStepComplete } = world.isClockManual ? stepNews(history) : liveNews(history, last);
+  const latest =
+    last.at === world.now && last.command?.name !== 'setClock' ? ifKnown(newsInDetail(history, last)) : null;
+  const { top, isStepComplete, ...recent } = world.isClockManual ? stepNews(history) : liveNews(history, last);
   // The messages that a partition loses at once don't replace it in the heading.
   const standsOut =
     (last.marks & KEY_EVENT_MARKS) !== 0 ||
     latest?.repair !== undefined ||
     (last.kind !== 'boot' && top?.row.at !== last.at);
   // A whole step is told by its most important event, which is seldom its last.
-  const isLatestNotable = latest !== null && (isStepComplete ? outranks(latest.kind, 'split') : standsOut);
+  const isLatestNotable = latest !== null && !isStepComplete && standsOut;
   const isUnusualDeletion = basis === 'raft' && [top, latest].some((news) => deletesCommittedEntry(world, news));
-  return { top: ifKnown(top), until, latest, isLatestNotable, deletions, basis: isUnusualDeletion ? 'events' : basis };
+  return { ...recent, top: ifKnown(top), latest, isLatestNotable, basis: isUnusualDeletion ? 'events' : basis };
 }
 
 /** Even in correct Raft, a stale leader can make a follower delete an entry that a later leader has committed without it. */
@@ -46,15 +50,7 @@ function basisOf({ externalRaftStep, hasLostSafetyGuarantees, run }: World): New
   return hasLostSafetyGuarantees || run.initial?.some(({ log }) => log.length > 0) ? 'events' : 'raft';
 }
 
-function withRepair(history: History, event: SimEvent): EventNews {
-  const news = newsOfEvent(history, event);
-  const repair = repairIn(history, history.world, event);
-  // A request that a leader sends is told only if the event did nothing more important.
-  const isTold = news.kind === 'detail' || repair?.stage === 'accepted' || repair?.stage === 'acknowledged';
-  return repair && isTold ? { ...news, repair } : news;
-}
-
-interface RecentNews extends Pick<News, 'top' | 'until' | 'deletions'> {
+interface RecentNews extends Pick<News, 'top' | 'omitsStep' | 'yieldsToSplit' | 'until' | 'deletions'> {
   readonly isStepComplete: boolean;
 }
 
@@ -70,6 +66,8 @@ function liveNews(history: History, last: SimEvent): RecentNews {
   }
   return {
     top,
+    omitsStep: false,
+    yieldsToSplit: true,
     until: top === null ? 0 : top.row.at + heartbeatInterval,
     deletions: deletionsIn(history, deletions, duration),
     isStepComplete: false,
@@ -82,6 +80,7 @@ function lastNews(history: History): EventNews | null {
   let routine: EventNews | null = null;
   for (const event of markedEventsBack(history, NEWS_MARKS)) {
     if (routine && routine.row.at - event.at >= world.settings.heartbeatInterval) break;
+    if (!mayBeNews(history, event)) continue;
     const news = newsOfEvent(history, event);
     if (news.kind === 'detail' || news.committed?.entries.every(({ kind }) => kind === 'noop')) continue;
     if (news.kind !== 'routine' && !isFutileRetry(world, event, news)) return news;
@@ -115,33 +114,34 @@ function stepNews(history: History): RecentNews {
     if (event.id >= world.events) break;
     events.push(event);
   }
-  const [ranked, subject] = [topNewsAmong(history, events), subjectOf(history, events)];
-  const top = ranked === null || ranked.row.id === subject?.row.id ? subject : ranked;
+  const { top, subject } = newsOfAction(history, events);
   // After a failed election, its result matters more than its start.
-  const isOutdated = top?.row.outcomes.some(({ what }) => what.startsWith('starts')) && hasLaterDelivery(events, top);
+  const isOutdated = top !== null && top.kind !== 'win' && startsCampaign(top) && hasLaterDelivery(events, top);
   return {
     top,
+    omitsStep: subject === 'untold',
+    yieldsToSplit:
+      subject === 'none' && top?.others === undefined && !outranksSplit(top) && isNewSplit(history, events[0]!),
     until: isOutdated ? 0 : Infinity,
     deletions: deletionsIn(history, events, Infinity),
     isStepComplete: world.events >= momentAfterAction(history, actionFrom(history, first)).events,
   };
 }
 
+const startsCampaign = ({ row }: EventNews): boolean =>
+  row.outcomes.some(({ what }) => what === 'startsElection' || what === 'startsPreVote');
+
+/** In a split vote, every candidate is defeated. */
+const outranksSplit = (news: EventNews | null): boolean =>
+  news !== null && (news.kind === 'defeat' ? news.row.outcomes.some(isStepDown) : outranks(news.kind, 'split'));
+
+function isNewSplit(history: History, since: SimEvent): boolean {
+  const split = currentSplitVote(history.world);
+  return split !== null && currentSplitVote(worldAt(history, momentBefore(history, since.id)))?.term !== split.term;
+}
+
 const hasLaterDelivery = (events: readonly SimEvent[], { row }: EventNews): boolean =>
   events.some(({ id, envelope, lossReason }) => id > row.id && envelope !== null && lossReason === null);
-
-/** Returns the one event that an action is about: the fate of a message, or the new entry of a write. */
-function subjectOf(history: History, events: readonly SimEvent[]): EventNews | null {
-  const { command } = events[0]!;
-  if (command!.name !== 'step') return command!.name === 'setClock' ? null : withRepair(history, events[0]!);
-  const [name] = command!.args.action.split('{');
-  const subject = events.find((event) =>
-    name === 'write'
-      ? (event.marks & EventMark.append) !== 0
-      : (name === 'deliver' || name === 'drop') && event.command?.name === name,
-  );
-  return subject ? withRepair(history, subject) : null;
-}
 
 function deletionsIn(history: History, events: readonly SimEvent[], duration: number): readonly Deletion[] {
   const byServer = new Map<number, Deletion>();

@@ -3,19 +3,32 @@ import { entryAt, type Log, termAt } from '#raft/core/log.ts';
 import type { Index, ServerId } from '#raft/core/types.ts';
 import { entryText } from '#sim/analysis/configuration.ts';
 import type { CommandName } from '#sim/index.ts';
+import { findCommit } from '#sim/state/commits.ts';
 import { EventMark, type SimEvent } from '#sim/state/types.ts';
 import { describeEvent } from '../describe/event-row.ts';
+import type { EventOutcomeOf } from '../describe/outcome.ts';
 import type { EventRow } from '../describe/types.ts';
 import { findLastEvent } from '../queries/event-search.ts';
 import type { History } from '../record/history.ts';
+import { momentBefore } from '../record/navigation.ts';
+import { worldAt } from '../record/replay.ts';
+import { votersOfWin } from '../steps/elections.ts';
 import { isStepDown } from '../steps/news.ts';
+import { regroupingBy } from '../steps/regrouping.ts';
 import { stateLostIn } from '../steps/restart.ts';
+import { defeatDecidedBy, deniesForLog } from './defeats.ts';
 import { rejectedRepairIn } from './repairs.ts';
-import { type EntrySpan, type EventNews, type NamedEntry, outranks } from './types.ts';
+import { appendsUserWrite, stuckWriteIn } from './stuck-writes.ts';
+import { type CommittedSpan, type EntrySpan, type EventNews, type NamedEntry, outranks } from './types.ts';
 
-/** An event with none of these marks is a detail. */
-export const NEWS_MARKS =
+const CHANGE_MARKS =
   EventMark.roleChange | EventMark.termChange | EventMark.commit | EventMark.truncate | EventMark.userAction;
+/** An event with none of these marks is a detail. */
+export const NEWS_MARKS = CHANGE_MARKS | EventMark.ruleRejection | EventMark.append;
+
+/** A quick test, which spares the description of most details. */
+export const mayBeNews = (history: History, event: SimEvent): boolean =>
+  (event.marks & CHANGE_MARKS) !== 0 || deniesForLog(event) || appendsUserWrite(history, event);
 
 const MAX_NAMED_ENTRIES = 12;
 /** The search for a candidate's rivals looks at this many changes of term or role. */
@@ -43,16 +56,56 @@ export function newsOfEvent(history: History, event: SimEvent): EventNews {
  * Returns the most important news among consecutive events, such as those of a step or a slide, or null if they are all
  * details. Of equally important events, it returns the last.
  */
-export function topNewsAmong(history: History, events: Iterable<SimEvent>): EventNews | null {
+export function topNewsAmong(history: History, events: readonly SimEvent[]): EventNews | null {
+  const top = newsAmong(history, events).reduce<EventNews | null>(
+    (best, news) => (best && outranks(best.kind, news.kind) ? best : news),
+    null,
+  );
+  return top && withOtherNews(history, top, events);
+}
+
+/** Makes the news of one of the events stand for all of them. */
+export function withOtherNews(history: History, top: EventNews, events: readonly SimEvent[]): EventNews {
+  const items = newsAmong(history, events);
+  // A write or a read is only a part of its event, and the commit that it leads to is worth telling.
+  const isOperation = top.kind === 'detail';
+  const concernsOperation = ({ committed, row }: EventNews): boolean =>
+    committed !== undefined && (top.read ? committed.lastIndex <= top.read.index : row.id >= top.row.id);
+  const lastCommit = isOperation ? items.findLast(concernsOperation) : undefined;
+  const others = items.filter(
+    (news) =>
+      (isOperation || news.row.id !== top.row.id) &&
+      (news === lastCommit || news.kind === 'deletion' || news.kind === 'win' || news.row.outcomes.some(isStepDown)),
+  );
+  const win = top.kind === 'win' && events.find(({ id }) => id === top.row.id);
+  return {
+    ...top,
+    ...(win && { lateVotes: votersOfWin(win, events).length - votersOfWin(win, []).length }),
+    ...(others.length > 0 && { others }),
+  };
+}
+
+function newsAmong(history: History, events: readonly SimEvent[]): readonly EventNews[] {
   let items: EventNews[] = [];
   for (const event of events) {
-    if ((event.marks & NEWS_MARKS) === 0) continue;
+    if (!mayBeNews(history, event)) continue;
     const news = newsOfEvent(history, event);
     // A win would name a leader that the picture no longer has.
     if (endsLeadership(event)) items = items.filter(({ kind, row }) => kind !== 'win' || row.server !== event.server);
-    if (news.kind !== 'detail') items.push(news);
+    // The write may be committed after all.
+    if (news.committed) items = items.filter(({ kind, row }) => kind !== 'stuckWrite' || row.server !== event.server);
+    if (news.kind !== 'detail') items.push(withEarlierCommit(news, items));
   }
-  return items.reduce<EventNews | null>((top, news) => (top && outranks(top.kind, news.kind) ? top : news), null);
+  return items;
+}
+
+/** A leader that advances commitIndex several times is told once. */
+function withEarlierCommit(news: EventNews, items: readonly EventNews[]): EventNews {
+  const { committed, row } = news;
+  const previous = committed && items.findLast((item) => item.row.server === row.server)?.committed;
+  if (!committed || previous?.lastIndex !== committed.firstIndex - 1) return news;
+  const entries = [...previous.entries, ...committed.entries].slice(0, MAX_NAMED_ENTRIES);
+  return { ...news, committed: { ...previous, lastIndex: committed.lastIndex, entries } };
 }
 
 const endsLeadership = ({ before, after, command }: SimEvent): boolean =>
@@ -60,9 +113,16 @@ const endsLeadership = ({ before, after, command }: SimEvent): boolean =>
 
 function rank(history: History, event: SimEvent): EventNews {
   const row = withoutAppliedEntries(describeEvent(event));
-  const { before, after, marks, command, rejection, envelope } = event;
+  const { before, marks, command, rejection, envelope } = event;
   if (rejection !== null) return { kind: 'detail', row };
   if (command?.name === 'restart') return { kind: 'fault', row, lost: stateLostIn(event) };
+  if (command?.name === 'partition')
+    return { kind: 'fault', row, regrouping: regroupingBy(command, worldAt(history, momentBefore(history, event.id))) };
+  const defeat = defeatDecidedBy(history, event);
+  // A pre-vote that fails changes nothing, and its server tries again after every timeout.
+  if (defeat) return { kind: defeat.isPreVote ? 'routine' : 'defeat', row, defeat };
+  const stuckWrite = stuckWriteIn(history, event);
+  if (stuckWrite) return { kind: 'stuckWrite', row, stuckWrite };
   const repair = rejectedRepairIn(event, row);
   const facts = { row, ...(repair && { repair }) };
   if ((marks & EventMark.truncate) !== 0)
@@ -78,10 +138,8 @@ function rank(history: History, event: SimEvent): EventNews {
     }
     if (outcome.what === 'startsPreVote' && before!.volatile.role.name !== 'preCandidate')
       return { kind: 'timeout', row };
-    if (outcome.what === 'commits') {
-      const { log } = (event.beforeCompaction ?? after!).persistent;
-      return { kind: 'routine', row, committed: spanOf(log, outcome.firstIndex, outcome.lastIndex) };
-    }
+    if (outcome.what === 'commits')
+      return { kind: 'routine', row, committed: committedSpanOf(history, event, outcome) };
   }
   return { kind: 'detail', ...facts };
 }
@@ -109,7 +167,22 @@ function deletedIn({ before, beforeCompaction, after }: SimEvent): Pick<EventNew
   return { deleted: spanOf(old, firstIndex, lastIndex) };
 }
 
-function spanOf(log: Log, firstIndex: Index, lastIndex: Index): EntrySpan {
+function committedSpanOf({ end }: History, event: SimEvent, commit: EventOutcomeOf<'commits'>): CommittedSpan {
+  const { log } = (event.beforeCompaction ?? event.after!).persistent;
+  function wasCommittedEarlier(index: Index): boolean {
+    const entry = entryAt(log, index);
+    const record = entry && end.ghostState && findCommit(end.ghostState, entry);
+    return record ? record.commitTerm < commit.term && record.event < event.id : false;
+  }
+  let firstCountedIndex = commit.lastIndex;
+  while (firstCountedIndex > commit.firstIndex && termAt(log, firstCountedIndex - 1) === commit.term)
+    firstCountedIndex--;
+  let firstIndex = firstCountedIndex;
+  while (firstIndex > commit.firstIndex && !wasCommittedEarlier(firstIndex - 1)) firstIndex--;
+  return { ...spanOf(log, firstIndex, commit.lastIndex), firstCountedIndex };
+}
+
+export function spanOf(log: Log, firstIndex: Index, lastIndex: Index): EntrySpan {
   const entries: NamedEntry[] = [];
   for (let index = firstIndex; index <= lastIndex && entries.length < MAX_NAMED_ENTRIES; index++) {
     const entry = entryAt(log, index);

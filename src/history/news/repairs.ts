@@ -120,7 +120,11 @@ function sentRepairIn(world: World, event: SimEvent): RepairRequest | null {
     }
     // A follower that is only slow gets the same entries again.
     const isRepeat = messages.some((other) => other.id < message.id && isSameRequest(other, message, body));
-    if (!isRepeat && needsRepair(world, to, body)) return repairOf(message, body, 'sent');
+    if (isRepeat || !needsRepair(world, to, body)) continue;
+    const followerLog = nodeOf(world, to).server.persistent.log;
+    const end = lastIndex(followerLog);
+    const isOnlyBehind = end < log.base.index || termAt(log, end) === termAt(followerLog, end);
+    return { ...repairOf(message, body, 'sent'), isOnlyBehind };
   }
   return null;
 }

@@ -1,14 +1,30 @@
 /** The news: what has just happened in a run, as plain data. `narration/news` turns it into the heading. */
 import type { Index, ServerId, Term } from '#raft/core/types.ts';
+import type { VoteDenialReason } from '#raft/elections/reports.ts';
+import type { QuorumStatus } from '#sim/analysis/quorum-status.ts';
+import type { IsolationReason } from '#sim/analysis/reachability.ts';
 import type { Micros } from '#sim/state/types.ts';
+import type { EventOutcomeOf } from '../describe/outcome.ts';
 import type { EventRow } from '../describe/types.ts';
+import type { Regrouping } from '../steps/regrouping.ts';
 import type { LostState } from '../steps/restart.ts';
 
 /**
  * The ranking of events, most important first. A `split` vote is a state, so no event has that kind. `routine` is a
  * commit, or a timeout that adds nothing to the ones before it. Every other event is a `detail`.
  */
-export const NEWS_KINDS = ['deletion', 'win', 'stepDown', 'split', 'fault', 'timeout', 'routine', 'detail'] as const;
+export const NEWS_KINDS = [
+  'deletion',
+  'win',
+  'defeat',
+  'stepDown',
+  'split',
+  'fault',
+  'stuckWrite',
+  'timeout',
+  'routine',
+  'detail',
+] as const;
 export type NewsKind = (typeof NEWS_KINDS)[number];
 
 /** Whether the first kind is more important than the second. */
@@ -39,6 +55,8 @@ export interface RepairRequest {
   readonly stage: 'sent' | 'retried' | 'rejected' | 'accepted';
   /** For a retry, the previous nextIndex, if fast log backtracking lowered it by more than one. */
   readonly skippedFrom?: Index;
+  /** For a request that is sent, whether the follower only lacks entries, and has none that the leader lacks. */
+  readonly isOnlyBehind?: boolean;
 }
 
 /** The leader learns that a follower has accepted such a request. The indexes are its new ones for that follower. */
@@ -52,21 +70,71 @@ export interface RepairReply {
 
 export type Repair = RepairRequest | RepairReply;
 
+export type MissingVoteReason = VoteDenialReason | 'down' | 'paused' | 'unreachable';
+
+/** An election or a pre-vote in which too few voters are left for a majority. */
+export interface Defeat {
+  readonly candidate: ServerId;
+  readonly term: Term;
+  readonly isPreVote: boolean;
+  /** The server that has won the term, or `NOBODY`. */
+  readonly winner: ServerId;
+  /** Enough voters to explain the defeat, by their reason. Empty if there is a winner. */
+  readonly missingVotes: readonly { readonly reason: MissingVoteReason; readonly voters: readonly ServerId[] }[];
+  /** False if it depends on a voter that may still vote, such as one that is down. */
+  readonly isFinal: boolean;
+}
+
+/** A user's write at a leader that can't get a majority for it. */
+export interface StuckWrite {
+  readonly reason: Exclude<IsolationReason, ''>;
+  /** The voters that the leader reaches, including itself. If those are a majority, the ones that can also reply. */
+  readonly reach: QuorumStatus;
+  /** Whether another server has become the leader of a later term. */
+  readonly isStale: boolean;
+}
+
+/** What a follower has gained from its leader. */
+export interface CatchUp {
+  readonly follower: ServerId;
+  /** The last index of the snapshot that it installed, or 0. */
+  readonly snapshotIndex: Index;
+  readonly stored: EntrySpan | null;
+  readonly isUpToDate: boolean;
+}
+
+/** It leaves out the entries that an earlier leader had already committed. */
+export interface CommittedSpan extends EntrySpan {
+  /** The first entry from the leader's own term. The replicas of earlier ones are never counted (§5.4.2). */
+  readonly firstCountedIndex: Index;
+}
+
 export interface EventNews {
   readonly kind: NewsKind;
   /** The event, with its id, time, server and message. */
   readonly row: EventRow;
-  /** For a deletion, the leader whose message caused it. */
+  /** For a deletion or a catch-up, the leader whose message caused it. */
   readonly sender?: ServerId;
   /** For a step-down, the term that the server led. */
   readonly previousTerm?: Term;
   readonly deleted?: EntrySpan;
-  readonly committed?: EntrySpan;
+  readonly committed?: CommittedSpan;
   /** For a timeout, the servers that became candidates in the same term before this one, if none has won. */
   readonly rivals?: readonly ServerId[];
   /** For a restart, the persistent state that didn't survive. */
   readonly lost?: LostState;
   readonly repair?: Repair;
+  readonly defeat?: Defeat;
+  readonly stuckWrite?: StuckWrite;
+  /** For a partition, what it has changed. */
+  readonly regrouping?: Regrouping;
+  /** For a server's response to a read, the result that has reached the client. */
+  readonly read?: EventOutcomeOf<'clientGetsReadResult'>;
+  readonly catchUps?: readonly CatchUp[];
+  /** For a win that stands for several events, the number of votes that arrived in them after the deciding one. */
+  readonly lateVotes?: number;
+  /** If this stands for several events, the others that must be named, such as every deletion and step-down. */
+  readonly others?: readonly EventNews[];
 }
 
 export interface Deletion extends EntrySpan {
@@ -77,8 +145,12 @@ export interface Deletion extends EntrySpan {
 
 /** It depends only on the run and on the number of events so far. */
 export interface News {
-  /** In Live, the last event that is news. Under the manual clock, the most important one of the current step. */
+  /** In Live, the last event that is news. Under the manual clock, the one that stands for the current step. */
   readonly top: EventNews | null;
+  /** Set if `top` doesn't say what became of the step itself, as for a read that is still waiting. */
+  readonly omitsStep: boolean;
+  /** Whether a split vote, if there is one, is the heading instead of `top`. */
+  readonly yieldsToSplit: boolean;
   /** From this time on, the cluster's state is the heading again. */
   readonly until: Micros;
   /** The last event, whatever it did, while the clock is still at its time. */
@@ -97,6 +169,8 @@ export interface News {
 
 export const NO_NEWS: News = {
   top: null,
+  omitsStep: false,
+  yieldsToSplit: true,
   until: 0,
   latest: null,
   isLatestNotable: false,

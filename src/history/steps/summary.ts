@@ -11,6 +11,7 @@ import { collectNews, type StepTopic } from './collect-news.ts';
 import { condenseNews } from './condense-news.ts';
 import { decisiveEventIn, summarizeElection } from './elections.ts';
 import type { ElectionSummary, StepNews } from './news.ts';
+import { type Regrouping, regroupingBy } from './regrouping.ts';
 import { changeWait, operationWait, type StepWait } from './waits.ts';
 
 /** A step, a command outside of any step, or events that happened by themselves. */
@@ -30,6 +31,8 @@ export interface StepSummary {
   /** In the order in which it happened. */
   readonly news: readonly StepNews[];
   readonly wait: StepWait | null;
+  /** For a partition, what it has changed. */
+  readonly regrouping?: Regrouping;
 }
 
 const TOPICS: Readonly<Partial<Record<SummarizedAction['name'], StepTopic>>> = {
@@ -43,8 +46,8 @@ const TOPICS: Readonly<Partial<Record<SummarizedAction['name'], StepTopic>>> = {
 };
 
 /**
- * `events` start with a step or a command. `worldBefore` is called only if the step loses a message on a cut link or
- * delays one. Without it, the summary doesn't say which messages are delayed.
+ * `events` start with a step or a command. `worldBefore` is called only if the step is a partition, loses a message on a
+ * cut link or delays one. Without it, the summary doesn't say which links are restored or which messages are delayed.
  */
 export const summarizeAction = (events: readonly SimEvent[], worldBefore?: () => World): StepSummary =>
   summarize(actionIn(events), events, worldBefore);
@@ -83,6 +86,7 @@ function summarize(action: SummarizedAction, events: readonly SimEvent[], worldB
     election: decisive ? summarizeElection(events, decisive) : null,
     news: condenseNews(news.filter((item) => !ACTS_IN_NETWORK.includes(name) || item.event !== main?.id)),
     wait: waitAfter(action, events),
+    ...(name === 'partition' && main && worldBefore && { regrouping: regroupingBy(main.command!, worldBefore()) }),
   };
 }
 

@@ -108,7 +108,10 @@ const LOSS_REASONS: Readonly<
   loss: (_, to) => richText`The network drops the message before it reaches ${to}.`,
   cut: (from, to) => richText`The link from ${from} to ${to} is cut.`,
   down: (_, to) => richText`The recipient, ${to}, is down.`,
-  dropped: (_, to, actor) => richText`${actionText(actor, ['drop', 'the message'])} before it reaches ${to}.`,
+  dropped: (_, to, actor) =>
+    actor === 'unnamed'
+      ? richText`The message never reaches ${to}.`
+      : richText`${actionText(actor, ['drop', 'the message'])} before it reaches ${to}.`,
 };
 
 const LOSS_LABELS: Readonly<Record<LossReason, SentenceRule>> = {

@@ -1,14 +1,16 @@
-/** Words a fault, a repair or another command as a heading. It doesn't say who acted, so a link's reader sees the same. */
+/** Words a fault, a repair or another command as a heading. It never says "you", so a link's reader sees the same. */
 import type { EventOutcomeOf } from '#history/describe/outcome.ts';
 import type { EventNews, News } from '#history/news/types.ts';
+import type { Regrouping } from '#history/steps/regrouping.ts';
 import type { LostState } from '#history/steps/restart.ts';
 import { commandDefinition } from '#sim/commands/index.ts';
 import { smallerSide } from '#sim/commands/links.ts';
-import { formatList, serverNames } from '#sim/util/english.ts';
+import { formatList, plural, serverNames } from '#sim/util/english.ts';
 import { entryRangeText } from '../core/names.ts';
 import { plainText } from '../core/parts.ts';
 import { inThirdPerson } from '../events/actor.ts';
 import { commandConsequence } from '../events/command-consequences.ts';
+import { reconnectionsText } from '../events/reconnections.ts';
 import type { EventHeading } from './event-heading.ts';
 
 const MAX_NAMED_SERVERS = 3;
@@ -16,7 +18,7 @@ const MAX_NAMED_SERVERS = 3;
 /** Returns null for a command that is rejected or is about one message, whose sentence in the Events list serves. */
 export function commandHeading(
   command: EventOutcomeOf<'userCommand'>,
-  { lost }: EventNews,
+  { lost, regrouping }: EventNews,
   basis: News['basis'],
 ): EventHeading | null {
   if (command.rejection !== null || 'message' in command.args) return null;
@@ -39,7 +41,7 @@ export function commandHeading(
     case 'resume':
       return { text: `S${command.args.server} resumes`, why };
     case 'partition':
-      return partitionHeading(command.args.sides);
+      return partitionHeading(command.args.sides, regrouping!);
     case 'healAll':
       return { text: 'The network heals', why };
     case 'cut':
@@ -75,13 +77,31 @@ function restartReason({ term, vote, entries }: LostState): string {
     : `It comes back as a follower, but has lost ${formatList(losses, 'and')}.`;
 }
 
-function partitionHeading(sides: readonly (readonly number[])[]): EventHeading {
+const namesOf = (servers: readonly number[]): string =>
+  servers.length > MAX_NAMED_SERVERS ? `${servers.length} servers` : serverNames(servers.toSorted((a, b) => a - b));
+
+function partitionHeading(sides: readonly (readonly number[])[], regrouping: Regrouping): EventHeading {
+  const reconnections = reconnectionsText(regrouping);
+  if (regrouping.cutsLinks) {
+    const { text, why } = separationHeading(sides, regrouping);
+    return { text, why: `${why} ${reconnections}`.trim() };
+  }
+  const back = regrouping.reconnections.flatMap(({ servers }) => servers);
+  return back.length === 0
+    ? { text: 'The partition changes nothing', why: 'Every link stays as it was.' }
+    : { text: `${namesOf(back)} ${plural(back.length, 'is', 'are')} reconnected`, why: reconnections };
+}
+
+function separationHeading(sides: readonly (readonly number[])[], { isolated }: Regrouping): EventHeading {
   const side = smallerSide(sides);
-  if (sides.length <= 2 && side.length === 1)
-    return { text: `S${side[0]} is isolated`, why: `S${side[0]} can’t reach any other server.` };
-  const names = side.length > MAX_NAMED_SERVERS ? `${side.length} servers` : serverNames(side);
+  const alone = sides.length > 2 || (sides.length === 2 && isolated.length === 1) ? isolated : side;
+  if (alone.length === 1)
+    return { text: `S${alone[0]} is isolated`, why: `S${alone[0]} can’t reach any other server.` };
   return {
     text: 'The network is partitioned',
-    why: sides.length > 2 ? 'Messages can’t cross the partition.' : `${names} can’t reach the rest of the cluster.`,
+    why:
+      sides.length > 2
+        ? 'Messages can’t cross the partition.'
+        : `${namesOf(side)} can’t reach the rest of the cluster.`,
   };
 }

@@ -1,14 +1,18 @@
 /** Words one event as a heading: what happened, and why. */
 import type { EventOutcome, EventOutcomeOf } from '#history/describe/outcome.ts';
 import type { EventRow } from '#history/describe/types.ts';
-import type { EntrySpan, EventNews, News, RepairReply, RepairRequest } from '#history/news/types.ts';
+import type { CommittedSpan, EventNews, News, RepairReply, RepairRequest } from '#history/news/types.ts';
 import { isStepDown } from '#history/steps/news.ts';
 import { formatList, plural, serverNames } from '#sim/util/english.ts';
-import { commandName, entryRangeText } from '../core/names.ts';
+import { dataText, entryRangeText } from '../core/names.ts';
 import { plainText } from '../core/parts.ts';
 import { COMMANDS_FORCING_NORMAL_EVENTS, sentenceOf } from '../events/event-sentence.ts';
 import { appendNoteFor } from '../events/step-text.ts';
+import { catchUpHeading } from './catch-up-heading.ts';
 import { commandHeading } from './command-heading.ts';
+import { committedText, entryNames, sizeOf } from './entry-names.ts';
+import { deletionText, otherNewsText, sameDeletions } from './other-news.ts';
+import { defeatHeading, stuckWriteHeading } from './setback-heading.ts';
 
 export interface EventHeading {
   readonly text: string;
@@ -16,10 +20,13 @@ export interface EventHeading {
   readonly why: string;
 }
 
-/** Longer commands would wrap the heading on a phone, so their entries are named by index. */
-const MAX_NAMES_LENGTH = 22;
+/** `reason` replaces the usual one, but not what else the line below has to name. */
+export function eventHeading(news: EventNews, basis: News['basis'], reason = ''): EventHeading {
+  const { text, why } = mainHeading(news, basis);
+  return { text, why: `${reason || why} ${otherNewsText(news, basis)}`.trim() };
+}
 
-export function eventHeading(news: EventNews, basis: News['basis']): EventHeading {
+function mainHeading(news: EventNews, basis: News['basis']): EventHeading {
   const row = withEffectsOnly(news.row);
   const { headline, reason } = sentenceOf(row, 'unnamed');
   const usual = { text: plainText(headline), why: plainText(reason) };
@@ -50,9 +57,16 @@ const find = <What extends EventOutcome['what']>({ outcomes }: EventRow, what: W
   outcomes.find((outcome): outcome is EventOutcomeOf<What> => outcome.what === what);
 
 function ownHeading(news: EventNews, basis: News['basis']): Partial<EventHeading> {
-  const { kind, row, committed, repair } = news;
+  const { kind, row, committed, repair, defeat, stuckWrite, read, catchUps } = news;
+  if (defeat) {
+    const { text, why } = defeatHeading(defeat);
+    return kind === 'detail' ? { why: `${text}. ${why}` } : { text, why };
+  }
+  if (stuckWrite) return stuckWriteHeading(row.server, find(row, 'appendsCommand')!.command, stuckWrite);
+  if (read) return { text: readText(read) };
+  if (catchUps) return catchUpHeading(news.sender!, catchUps);
   if (kind === 'deletion') return deletionHeading(news, basis);
-  if (kind === 'win') return winHeading(row);
+  if (kind === 'win') return winHeading(news);
   if (kind === 'stepDown') return stepDownHeading(news);
   if (repair?.stage === 'acknowledged') return acknowledgmentHeading(news, repair, basis);
   if (committed) return basis === 'raft' ? commitHeading(row, committed) : {};
@@ -66,27 +80,20 @@ function ownHeading(news: EventNews, basis: News['basis']): Partial<EventHeading
   return appendNote === '' ? timeoutHeading(news) : { why: appendNote };
 }
 
-/** "x=5 and x=6", or "entries 4 to 9" */
-function entryNames({ firstIndex, lastIndex, entries }: EntrySpan): string {
-  const names = formatList(
-    entries.map(({ text }) => commandName(text)),
-    'and',
-  );
-  const areCommands =
-    entries.length === lastIndex - firstIndex + 1 &&
-    entries.every(({ kind, text }) => kind === 'command' && text !== 'register');
-  return areCommands && names.length <= MAX_NAMES_LENGTH ? names : plainText(entryRangeText(firstIndex, lastIndex));
-}
+const readText = ({ client, key, value, from }: EventOutcomeOf<'clientGetsReadResult'>): string =>
+  value === null
+    ? `C${client} finds no value for ${dataText(key)} at S${from}`
+    : `C${client} reads ${key}=${value} from S${from}`;
 
-const sizeOf = ({ firstIndex, lastIndex }: EntrySpan): number => lastIndex - firstIndex + 1;
-
-function deletionHeading({ row, deleted, sender, repair }: EventNews, basis: News['basis']): Partial<EventHeading> {
+function deletionHeading(news: EventNews, basis: News['basis']): Partial<EventHeading> {
+  const { row, deleted, sender, repair } = news;
+  const deletions = sameDeletions(news);
   const clauses = [
     ...(find(row, 'becomesLeader') ? ['wins the election'] : []),
     ...(row.outcomes.some(isStepDown) ? ['steps down'] : []),
     deleted ? `deletes ${entryNames(deleted)}` : 'deletes its log',
   ];
-  const text = `S${row.server} ${formatList(clauses, 'and')}`;
+  const text = deletions.length > 1 ? deletionText(deletions) : `S${row.server} ${formatList(clauses, 'and')}`;
   if (!deleted) return { text, why: `Its entries conflict with S${sender}’s snapshot, which replaces them.` };
   if (!find(row, 'deletesEntries')) return { text };
   if (repair?.stage === 'accepted') {
@@ -101,14 +108,16 @@ function deletionHeading({ row, deleted, sender, repair }: EventNews, basis: New
   return basis === 'raft' ? { text, why: `${subject} never committed, and ${conflict}` } : { text };
 }
 
-function winHeading(row: EventRow): Partial<EventHeading> {
+function winHeading({ row, lateVotes = 0 }: EventNews): Partial<EventHeading> {
   const { term, votes, voterCount, isJointConsensus } = find(row, 'becomesLeader')!;
   const text = `S${row.server} wins the election${row.outcomes.some(isStepDown) ? ' and steps down' : ''}`;
   const majority = isJointConsensus
     ? 'It has majorities of C_old and C_new'
     : voterCount === 1
       ? 'The only voter is a majority'
-      : `${votes} of ${voterCount} votes are a majority`;
+      : lateVotes > 0
+        ? `It gets ${votes + lateVotes} of ${voterCount} votes and needs ${votes}`
+        : `${votes} of ${voterCount} votes are a majority`;
   return { text, why: `${majority}, so it leads term ${term}${appendNoteFor(row) ? ' and appends a no-op' : ''}.` };
 }
 
@@ -126,19 +135,30 @@ function stepDownHeading({ row, repair, previousTerm }: EventNews): Partial<Even
 }
 
 /** A picture shows an entry as committed before its leader knows, so the heading doesn't say that the leader commits it. */
-function commitHeading(row: EventRow, committed: EntrySpan): EventHeading {
+function commitHeading(row: EventRow, committed: CommittedSpan): EventHeading {
   const { copies, voterCount, isJointConsensus, lastIndex } = find(row, 'commits')!;
-  const names = entryNames(committed).replace(/^entr(?=y |ies )/, 'Entr');
   const holders = isJointConsensus
     ? 'Majorities of C_old and C_new have'
     : voterCount === 1
       ? 'The only voter has'
       : `${copies} of ${voterCount} voters have`;
-  const size = sizeOf(committed);
+  const text = committedText(committed);
+  const advance = `so S${row.server} advances commitIndex to ${lastIndex}.`;
   return {
-    text: `${names} ${plural(size, 'is', 'are')} committed`,
-    why: `${holders} acknowledged ${plural(size, 'it', 'them')}, so S${row.server} advances commitIndex to ${lastIndex}.`,
+    text,
+    why:
+      earlierTermReason(row, committed, holders) ||
+      `${holders} acknowledged ${plural(sizeOf(committed), 'it', 'them')}, ${advance}`,
   };
+}
+
+/** A majority commits only an entry from the leader's own term (§5.4.2). Returns '' if all entries are from that term. */
+function earlierTermReason({ server }: EventRow, committed: CommittedSpan, holders: string): string {
+  const counted = { ...committed, firstIndex: committed.firstCountedIndex };
+  const earlier = { ...committed, lastIndex: committed.firstCountedIndex - 1 };
+  if (sizeOf(earlier) === 0) return '';
+  const count = `${holders} acknowledged ${entryNames(counted)}, from S${server}’s own term.`;
+  return `${count} ${committedText(earlier)} with ${plural(sizeOf(counted), 'it', 'them')}.`;
 }
 
 const probeText = ({ prevLogIndex, prevLogTerm }: RepairRequest): string =>
@@ -151,8 +171,9 @@ function acknowledgmentHeading({ row, committed }: EventNews, reply: RepairReply
   const indexes = `matchIndex is now ${matchIndex} and nextIndex is ${nextIndex}`;
   const text = `S${leader} receives S${follower}’s success reply`;
   if (!committed) return { text, why: `S${follower} has acknowledged entry ${matchIndex}, so ${indexes}.` };
+  if (basis === 'raft' && committed.firstCountedIndex > committed.firstIndex) return commitHeading(row, committed);
   return {
-    text: basis === 'raft' ? commitHeading(row, committed).text : text,
+    text: basis === 'raft' ? committedText(committed) : text,
     why: `For S${follower}, ${indexes}, so S${leader} advances commitIndex to ${committed.lastIndex}.`,
   };
 }
@@ -167,7 +188,7 @@ function repairHeading(row: EventRow, repair: RepairRequest): EventHeading {
   if (stage === 'sent')
     return {
       text: `S${leader} sends AppendEntries to S${follower}`,
-      why: `S${follower}’s log doesn’t match the leader’s. The request has ${probeText(repair)}.`,
+      why: `S${follower}’s log ${repair.isOnlyBehind ? 'is behind' : 'doesn’t match'} the leader’s. The request has ${probeText(repair)}.`,
     };
   if (stage === 'retried')
     return {

@@ -57,7 +57,7 @@ test('a win names its votes, and the small line names the old leader', () => {
   expect(linesAfter(TWO_LEADERS)).toEqual([
     'S3 is the leader of term 2, and S1 is stale',
     'S3 wins the election',
-    '3 of 5 votes are a majority, so it leads term 2.',
+    'It gets 4 of 5 votes and needs 3, so it leads term 2.',
   ]);
 });
 

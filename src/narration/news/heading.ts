@@ -23,7 +23,11 @@ export function headingOf(view: HeadingView, shown: EventNews | null): Heading {
   if (shown !== null) {
     const { text, why } = wordingOf(shown, news.basis);
     const storesEntries =
-      shown.kind === 'detail' && !shown.repair && shown.row.outcomes.some(({ what }) => what === 'storesEntries');
+      shown.kind === 'detail' &&
+      !shown.repair &&
+      !shown.catchUps &&
+      !shown.others &&
+      shown.row.outcomes.some(({ what }) => what === 'storesEntries');
     return {
       context: splitVote ? headline.text : headline.summary,
       text,

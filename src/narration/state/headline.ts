@@ -5,7 +5,7 @@
 import { allVotersIn, isJoint } from '#raft/core/configuration.ts';
 import { type ServerId, type Term, Vote } from '#raft/core/types.ts';
 import { hasQuorum } from '#raft/core/quorum.ts';
-import type { QuorumStatus } from '#sim/analysis/quorum-status.ts';
+import { FINAL_VOTE_RULES, type QuorumStatus } from '#sim/analysis/quorum-status.ts';
 import { checkOf, isEarlyCheck, mostSevereViolation, violationSentence } from '#sim/index.ts';
 import { splitSentences } from '#sim/util/english.ts';
 import { conflictHeadline, conflictDetail } from '../linearizability/conflict-headline.ts';
@@ -74,7 +74,8 @@ function withSummary(draft: Draft | undefined, view: ClusterView, { leaders }: C
   const paused = newest === undefined ? pausedLeaderOf(view) : undefined;
   if (paused?.currentTerm === draft.term)
     return { ...draft, summary: plainText(TEXT.leaderPaused(paused.id, draft.term, paused.isPausedWithClockRunning)) };
-  if (newest === undefined) return { ...draft, summary: `No leader in term ${draft.term}` };
+  if (newest === undefined)
+    return { ...draft, summary: view.splitVote ? `No leader in term ${draft.term}` : plainText(TEXT.noLeader) };
   const { id, currentTerm } = newest;
   if (currentTerm < draft.term) return { ...draft, summary: `S${id} still leads the older term ${currentTerm}` };
   return older
@@ -105,14 +106,7 @@ function overviewOf(view: ClusterView): ClusterOverview {
   const withRoleByTerm = (role: ServerView['role']) =>
     upServers.filter((server) => server.role === role).sort((a, b) => b.currentTerm - a.currentTerm || a.id - b.id);
   return {
-    votesAreFinal: !isRuleDisabled(
-      view,
-      'votesTwice',
-      'forgetsVote',
-      'forgetsTerm',
-      'countsLateVotes',
-      'countsDuplicateVotes',
-    ),
+    votesAreFinal: !isRuleDisabled(view, ...FINAL_VOTE_RULES),
     upServers,
     highestTerm: Math.max(0, ...allServers.map(({ currentTerm }) => currentTerm)),
     leaders: withRoleByTerm('leader'),

@@ -7,6 +7,7 @@ import { FIRST_CLIENT } from '#sim/commands/params.ts';
 import { messageName } from '#sim/network/message-name.ts';
 import { serverNames } from '#sim/util/english.ts';
 import { inThirdPerson } from '../events/actor.ts';
+import { reconnectionsText } from '../events/reconnections.ts';
 import type { Clause } from './sentences.ts';
 
 type Action = Exclude<SummarizedAction, { kind: 'events' }>;
@@ -172,11 +173,13 @@ const STEP_WORDING: { readonly [Name in Action['name']]: Entry<Extract<Action, {
         ? { subject: `S${side[0]}`, predicate: 'is isolated' }
         : { subject: 'a partition', predicate: `separates ${serverNames(side)} from the rest of the cluster` };
     },
-    effect({ sides }) {
+    effect({ sides }, { regrouping }) {
       const side = smallerSide(sides);
-      return sides.length <= 2 && side.length === 1
-        ? `S${side[0]} can’t reach any other server.`
-        : 'Only the links across the partition are cut now.';
+      const result =
+        sides.length <= 2 && side.length === 1
+          ? `S${side[0]} can’t reach any other server.`
+          : 'Only the links across the partition are cut now.';
+      return regrouping ? `${reconnectionsText(regrouping)} ${result}`.trim() : result;
     },
   },
   healAll: {

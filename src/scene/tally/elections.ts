@@ -4,7 +4,7 @@
  * picture shows. Each event has `marks`, which are bit flags for the kinds of change that it made.
  */
 import type { Focus } from '#formats/focus.ts';
-import { lastEventWhere } from '#history/explain/lookup/events.ts';
+import { lastEventWhere, voteInTerm } from '#history/explain/lookup/events.ts';
 import { eventsFrom, type History } from '#history/index.ts';
 import { configurationOf, isVoterIn } from '#raft/core/configuration.ts';
 import { NOBODY, type ServerId, type Term } from '#raft/core/types.ts';
@@ -105,7 +105,7 @@ function tallyOf(history: History, campaign: Campaign): ElectionTally {
     // The candidate's own vote counts only after the candidate has written it to disk.
     if (voter === candidate) return missingVote(status === 'open' ? 'writing' : 'voteLost');
     if (!isVoterIn(configuration, voter)) return { hasAgreed: false };
-    const votedFor = isPreVote ? NOBODY : voteIn(history, voter, term);
+    const votedFor = isPreVote ? NOBODY : voteInTerm(history, world.events, voter, term);
     if (votedFor !== NOBODY && votedFor !== candidate) return missingVote('votedFor', votedFor);
     return missingVote(obstacleBetween(world, candidate, voter) ?? cell?.note ?? 'awaitingReply');
   };
@@ -132,14 +132,6 @@ const missingVote = (note: TallyNote, value?: number): TallyCell => ({
   ...(value && { value }),
 });
 
-/** Returns the candidate that a server voted for in a term, or `NOBODY`. */
-function voteIn(history: History, voter: ServerId, term: Term): ServerId {
-  const isInTermOrEarlier = ({ after }: SimEvent): boolean => after !== null && after.persistent.currentTerm <= term;
-  const wantedMarks = EventMark.vote | EventMark.termChange;
-  const state = lastEventWhere(history, history.world.events, wantedMarks, voter, isInTermOrEarlier)?.after?.persistent;
-  return state?.currentTerm === term ? state.votedFor : NOBODY;
-}
-
 /** Follows a campaign's events up to the present, and notes the last thing that happened to each voter's vote. */
 function followCampaign(history: History, campaign: Campaign) {
   const { start, candidate, isPreVote, term } = campaign;
@@ -148,10 +140,13 @@ function followCampaign(history: History, campaign: Campaign) {
     : (['RequestVoteRequest', 'RequestVoteResponse'] as const);
   const cells = new Map<ServerId, TallyCell>();
   let status: ElectionTally['status'] = 'open';
+  let roundStart = start.id;
   for (const event of eventsFrom(history, start.id)) {
     if (event.id >= Math.min(history.world.events, start.id + MAX_SCANNED_EVENTS)) break;
     if ((event.marks & EventMark.queuedWhilePaused) !== 0) continue;
-    const { from = NOBODY, to = NOBODY, body } = event.envelope ?? {};
+    const { from = NOBODY, to = NOBODY, body, sendEventId = 0 } = event.envelope ?? {};
+    // A message of an earlier round of PreVote has the same term, but its loss says nothing about this round.
+    if (event.lossReason !== null && sendEventId < roundStart) continue;
     if (body?.type === requestType && from === candidate && body.term === term && !cells.get(to)?.hasAgreed) {
       if (event.lossReason === null) cells.set(to, decisionIn(event));
       else if (!cells.has(to)) cells.set(to, missingVote('requestLost'));
@@ -164,7 +159,10 @@ function followCampaign(history: History, campaign: Campaign) {
     }
     if (event.server !== candidate || event.after === null || status !== 'open') continue;
     // A pre-candidate that times out again starts over, with the same term and without a change of role.
-    if (isPreVote && campaignStartedBy(event)?.isPreVote) cells.clear();
+    if (isPreVote && campaignStartedBy(event)?.isPreVote) {
+      cells.clear();
+      roundStart = event.id;
+    }
     status = statusAfter(event, campaign);
     for (const voter of countedVoters(event, status))
       if (!cells.get(voter)?.hasAgreed) cells.set(voter, isPreVote || voter === candidate ? AGREED : STALE_VOTE);

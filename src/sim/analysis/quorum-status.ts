@@ -6,6 +6,15 @@
 import { countQuorum, hasQuorum, type QuorumRules } from '#raft/core/quorum.ts';
 import type { Configuration, ServerId } from '#raft/core/types.ts';
 
+/** With one of these rules off, a candidate may win although too many voters have denied it their votes. */
+export const FINAL_VOTE_RULES = [
+  'votesTwice',
+  'forgetsVote',
+  'forgetsTerm',
+  'countsLateVotes',
+  'countsDuplicateVotes',
+] as const;
+
 export interface GroupCount {
   readonly agreedCount: number;
   readonly needed: number;

@@ -3,13 +3,15 @@
  * code that describes or ranks events.
  */
 import { configurationOf } from '#raft/core/configuration.ts';
-import { entryAt, lastIndex, termAt } from '#raft/core/log.ts';
+import { entryAt, lastIndex, lastTerm, termAt } from '#raft/core/log.ts';
+import { isMajority } from '#raft/core/quorum.ts';
 import { type Leader, type Server, Vote } from '#raft/core/types.ts';
 import { isCommitted } from '#sim/analysis/commitment.ts';
 import { entryText } from '#sim/analysis/configuration.ts';
 import { processNextEvent } from '#sim/event-loop.ts';
 import { messagesInFlight, pendingMessages } from '#sim/network/network.ts';
 import type { SimEvent } from '#sim/state/types.ts';
+import { decodeStep } from '#sim/steps/definitions.ts';
 import { forkWorld, isCut, type World } from '#sim/state/world.ts';
 
 const roleOf = (server: Server | null): string | undefined => server?.volatile.role.name;
@@ -32,14 +34,66 @@ function deletedIndexes(event: SimEvent): readonly number[] {
   return current.base.index === old.base.index ? indexes : [];
 }
 
-/** Returns what a heading at this event must match. */
-export function requiredMentions(event: SimEvent): readonly RegExp[] {
-  const phrases = [
-    wins(event) && 'wins',
-    stepsDown(event) && 'steps down',
-    deletedIndexes(event).length > 0 && 'deletes',
-  ];
-  return phrases.flatMap((phrase) => (phrase ? new RegExp(`^S${event.server} .*${phrase}`) : []));
+const SERVERS = String.raw`S\d+(?:(?:, | and )S\d+)*`;
+const idsIn = (text: string): readonly number[] => [...text.matchAll(/S(\d+)/g)].map(([, id]) => Number(id));
+
+/** Matches a clause whose subject includes the server. */
+const clauseAbout = (server: number, verb: string): RegExp =>
+  new RegExp(String.raw`S${server}(?:(?:, | and )S\d+)* (?:(?!(?:[,;]|[,;] and) S\d)[^.])*?\b${verb}`);
+
+/** Returns what the heading at this event, with the line below it, must match. */
+export const requiredMentions = (event: SimEvent): readonly RegExp[] => [
+  ...(wins(event) ? [clauseAbout(event.server, 'wins')] : []),
+  ...lossMentions(event),
+];
+
+const lossMentions = (event: SimEvent): readonly RegExp[] => [
+  ...(stepsDown(event) ? [clauseAbout(event.server, 'steps? down')] : []),
+  ...(deletedIndexes(event).length > 0 ? [clauseAbout(event.server, 'deletes?')] : []),
+];
+
+/** The same for the events of a step: every deletion and step-down, and its own write, read or fault in the heading itself. */
+export function requiredStepMentions(events: readonly SimEvent[]): readonly RegExp[] {
+  const { command } = events[0]!;
+  const main = command?.name === 'step' && events.find((e) => isCommand(e, decodeStep(command.args.action).name));
+  const own = main ? ownMention(main, events) : null;
+  return [...(own === null ? [] : [new RegExp(`^[^.]*(?:${own})`)]), ...events.flatMap(lossMentions)];
+}
+
+function ownMention({ command, operation }: SimEvent, events: readonly SimEvent[]): string | null {
+  const { name, args } = command!;
+  switch (name) {
+    case 'write':
+      return `(?:appends|accepts|Write) ${args.key}${args.op === 'set' ? `=${operation!.command['value']}` : '\\+1'}\\b`;
+    case 'read': {
+      const { outcome, result, client } = events.findLast((e) => e.operation?.id === operation!.id)!.operation!;
+      if (outcome !== 'done') return `Read ${args.key}`;
+      return `C${client} ${result === '' ? `finds no value for ${args.key}` : `reads ${args.key}=${result}`} `;
+    }
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'stall':
+    case 'resume':
+      return `S${args.server} ${name}`;
+    case 'cut':
+    case 'healLink':
+      return `between S${args.a} and S${args.b} ${name === 'cut' ? 'is cut' : 'heals'}`;
+    case 'cutOneWay':
+    case 'healOneWay':
+      return `from S${args.from} to S${args.to} ${name === 'cutOneWay' ? 'is cut' : 'heals'}`;
+    case 'flakyLink':
+    case 'slowLink':
+      return `from S${args.from} to S${args.to}`;
+    case 'partition':
+      return 'isolated|partition|reconnected';
+    case 'healAll':
+      return 'heals';
+    case 'drop':
+      return 'is lost';
+    default:
+      return null;
+  }
 }
 
 /** Returns the term of a plain split vote: all running servers have voted, nothing is on its way, and nobody has a majority. */
@@ -68,6 +122,8 @@ export interface Evidence {
   readonly world: World;
   /** The events that are recent enough to be the heading. */
   readonly events: readonly SimEvent[];
+  /** The whole run, including its future. */
+  readonly allEvents: readonly SimEvent[];
 }
 
 type Check = (event: SimEvent, numbers: readonly number[], text: string, world: World) => boolean;
@@ -100,6 +156,37 @@ function hasRequest(world: World, event: SimEvent, to: number, index: number, te
   );
 }
 
+const logAfter = ({ beforeCompaction, after }: SimEvent) => (beforeCompaction ?? after!).persistent.log;
+
+/** Returns the indexes of the entries that the text names, or none unless they are the ones that end at `last`. */
+function indexesNamed(text: string, event: SimEvent, last: number): readonly number[] {
+  const [, first] = /[eE]ntr(?:y|ies) (\d+)/.exec(text) ?? [];
+  const length = first ? last - Number(first) + 1 : text.split(/, | and /).length;
+  const indexes = Array.from({ length }, (_, i) => last - length + 1 + i);
+  const isInLog = first !== undefined || indexes.every((index) => entryAt(logAfter(event), index));
+  return isInLog && namesEntries(text, event.beforeCompaction ?? event.after!, indexes) ? indexes : [];
+}
+
+/** The commit rule (§5.4.2): a majority has acknowledged the entries, and they are all from the leader's own term. */
+function mayCountReplicas(event: SimEvent, indexes: readonly number[]): boolean {
+  const { before, after, options } = event;
+  const [last, log] = [indexes.at(-1) ?? 0, logAfter(event)];
+  const hasAcknowledged = (id: number): boolean => (leaderStateOf(after)?.matchIndex[id] ?? 0) >= last;
+  return (
+    before!.volatile.commitIndex < last &&
+    indexes.every((index) => index < log.base.index || termAt(log, index) === termOf(after)) &&
+    [before!, after!].some((state) => isMajority(configurationOf(state, options), hasAcknowledged))
+  );
+}
+
+/** Whether the follower has an entry that the leader lacks. A log that is only shorter has none. */
+function hasForeignEntry({ nodes }: World, follower: number, atLeader: SimEvent): boolean {
+  const [own, leaders] = [nodes[follower - 1]!.server.persistent.log, atLeader.after!.persistent.log];
+  for (let index = lastIndex(own); index >= Math.max(own.base.index, leaders.base.index); index--)
+    if (termAt(own, index) !== termAt(leaders, index)) return true;
+  return false;
+}
+
 /** Each pattern is matched against "heading. why". The numbers are its groups. One event must satisfy all that match. */
 const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [/^S(\d+) wins the election/, (e, [id]) => e.server === id && (wins(e) || roleOf(e.before) === 'candidate')],
@@ -110,6 +197,14 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
       2 * votes! > size! &&
       configurationOf(e.before!, e.options).voters.length === size &&
       votes! <= grantsOf(e.before!) + 1,
+  ],
+  [
+    /It gets (\d+) of (\d+) votes and needs (\d+)/,
+    (e, [votes, size, needed]) =>
+      configurationOf(e.before!, e.options).voters.length === size &&
+      needed! <= (size! >> 1) + 1 &&
+      needed! < votes! &&
+      votes! <= size!,
   ],
   [
     /majorities of C_old and C_new/i,
@@ -143,17 +238,44 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [/It has enough pre-votes/, (e) => roleOf(e.before) === 'preCandidate' || e.options.preVote === true],
   [
     /^[^.]* (?:is|are) committed\. .* so S(\d+) advances commitIndex to (\d+)/,
-    (e, [id, index], text, world) => {
-      const from = e.before?.volatile.commitIndex ?? index!;
-      const indexes = Array.from({ length: index! - from }, (_, i) => from + 1 + i);
-      const isNew = e.server === id && e.after!.volatile.commitIndex === index && indexes.length > 0;
+    (e, [id, index], text, world) =>
+      e.server === id &&
+      e.after!.volatile.commitIndex === index &&
+      !world.hasLostSafetyGuarantees &&
+      mayCountReplicas(e, indexesNamed(text.split('. ')[0]!, e, index!)),
+  ],
+  [
+    /acknowledged [^.]*, from S(\d+)’s own term/,
+    (e, [id], text) => {
+      if (e.server !== id) return false;
+      const [, all, own, older] =
+        /^(.*?) \w+ committed\..* acknowledged (.*), from .*? term\. (.*) \w+ committed with/.exec(text)!;
+      const { commitIndex } = e.after!.volatile;
+      const counted = indexesNamed(own!, e, commitIndex);
+      const earlier = indexesNamed(older!, e, commitIndex - counted.length);
       return (
-        isNew &&
-        !world.hasLostSafetyGuarantees &&
-        namesEntries(text.split('. ')[0]!, e.beforeCompaction ?? e.after!, indexes)
+        mayCountReplicas(e, counted) &&
+        earlier.length > 0 &&
+        earlier.every((index) => termAt(logAfter(e), index) < termOf(e.after)) &&
+        indexesNamed(all!, e, commitIndex).length === earlier.length + counted.length
       );
     },
   ],
+  [/S(\d+)’s log is behind the leader’s/, (e, [id], _, world) => e.after !== null && !hasForeignEntry(world, id!, e)],
+  [
+    /S(\d+)’s log doesn’t match the leader’s\. /,
+    (e, [id], _, world) => e.after !== null && hasForeignEntry(world, id!, e),
+  ],
+  [
+    /^S(\d+) accepts .* Only (\d+) of (\d+) voters can store the entry, and a majority is (\d+)/,
+    (e, [id, count, size, needed], _, world) => {
+      if (e.server !== id || e.envelope?.body.type !== 'ClientRequest') return false;
+      const { voters } = configurationOf(e.after!, e.options);
+      const reached = voters.filter((voter) => world.nodes[voter - 1]!.status === 'up' && !isCut(world, id, voter));
+      return voters.length === size && reached.length === count && needed === (size >> 1) + 1 && count < needed;
+    },
+  ],
+  [/^The link from S(\d+) to S(\d+) is cut/, (_, [from, to], __, world) => isCut(world, from!, to!)],
   [/(\d+) of (\d+) voters have acknowledged/, (_, [count, size]) => 2 * count! > size!],
   [/^(?:The leader )?S(\d+) crashes/, (e, [id]) => e.server === id && isCommand(e, 'crash')],
   [/^The leader S/, (e) => roleOf(e.before) === 'leader'],
@@ -220,10 +342,66 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   ],
 ];
 
-export const CLAIM_PATTERNS: readonly RegExp[] = CLAIMS.map(([pattern]) => pattern);
+type ServerCheck = (server: number, object: string, evidence: Evidence) => boolean;
+
+const sentenceAbout = (predicate: string): RegExp => new RegExp(String.raw`(?<=^|\. )(${SERVERS}) ${predicate}(?=\.)`);
+
+/** Claims that may be about other events than the heading's. They must hold for each server of the sentence's subject. */
+const SERVER_CLAIMS: readonly (readonly [RegExp, ServerCheck])[] = [
+  [sentenceAbout('steps? down'), (id, _, { events }) => events.some((e) => e.server === id && stepsDown(e))],
+  [
+    sentenceAbout('deletes? (?!its |their )([^.]*)'),
+    (id, names, { events }) =>
+      events.some(
+        (e) => e.server === id && deletedIndexes(e).length > 0 && namesEntries(names, e.before!, deletedIndexes(e)),
+      ),
+  ],
+  [
+    sentenceAbout(`(?:is|are) connected to (${SERVERS}) again`),
+    (id, peers, { world }) => idsIn(peers).every((peer) => !isCut(world, id, peer) && !isCut(world, peer, id)),
+  ],
+  [
+    sentenceAbout(String.raw`catch(?:es)? up with S(\d+)`),
+    (id, leader, { world }) => {
+      const [own, leaders] = [id, Number(leader)].map((each) => world.nodes[each - 1]!.server.persistent.log);
+      return lastIndex(own!) === lastIndex(leaders!) && lastTerm(own!) === lastTerm(leaders!);
+    },
+  ],
+  [
+    sentenceAbout(String.raw`den\w+ \w+ [\w-]+, because S(\d+)’s log is less up-to-date`),
+    (id, candidate, { allEvents }) =>
+      allEvents.some(({ server, envelope, before }) => {
+        if (server !== id || !before || envelope?.from !== Number(candidate) || !('lastLogTerm' in envelope.body))
+          return false;
+        const { log } = before.persistent;
+        return (lastTerm(log) - envelope.body.lastLogTerm || lastIndex(log) - envelope.body.lastLogIndex) > 0;
+      }),
+  ],
+  [
+    sentenceAbout('loses the election'),
+    (id, _, { world, allEvents }) => {
+      const start = allEvents.findLast((e) => e.id < world.events && e.server === id && campaigns(e));
+      return (
+        start !== undefined &&
+        !allEvents.some((e) => e.server === id && wins(e) && termOf(e.after) === termOf(start.after))
+      );
+    },
+  ],
+];
+
+const holdsForEachServer = (text: string, evidence: Evidence): boolean =>
+  SERVER_CLAIMS.every(([pattern, check]) =>
+    [...text.matchAll(new RegExp(pattern, 'g'))].every(([, subject, object = '']) =>
+      idsIn(subject!).every((id) => check(id, object, evidence)),
+    ),
+  );
+
+export const CLAIM_PATTERNS: readonly RegExp[] = [...CLAIMS, ...SERVER_CLAIMS].map(([pattern]) => pattern);
 
 /** Whether the heading is true. It is also true if it makes none of the claims above. */
-export function isTrueHeading(text: string, { world, events }: Evidence): boolean {
+export function isTrueHeading(text: string, evidence: Evidence): boolean {
+  const { world, events } = evidence;
+  if (!holdsForEachServer(text, evidence)) return false;
   if (text.startsWith('Split vote')) return isTrueSplit(text, world);
   const checks = CLAIMS.flatMap(([pattern, check]) => {
     const numbers = pattern.exec(text)?.slice(1).map(Number);
@@ -235,7 +413,7 @@ export function isTrueHeading(text: string, { world, events }: Evidence): boolea
 /** Checks the small line above an event. */
 export function isTrueContext(text: string, { nodes }: World): boolean {
   const leaders = nodes.filter(({ status, server }) => status === 'up' && roleOf(server) === 'leader');
-  if (text.startsWith('No leader')) return leaders.length === 0;
+  if (/no leader/i.test(text)) return leaders.length === 0;
   const claims = text.matchAll(/S(\d+) (?:is the leader of|still leads the older) term (\d+)/g);
   return [...claims].every(([, id, term]) =>
     leaders.some(({ server }) => server.id === Number(id) && termOf(server) === Number(term)),
@@ -247,7 +425,7 @@ const MAX_EVENTS_AFTER_SPLIT = 300;
 /** The counts must be right, and if the cluster is left to itself, no candidate may win the term. */
 function isTrueSplit(text: string, world: World): boolean {
   const candidates = world.nodes.filter(({ status, server }) => status === 'up' && roleOf(server) === 'candidate');
-  const ids = [...text.split('. ')[0]!.matchAll(/S(\d+)/g)].map(([, id]) => Number(id));
+  const ids = idsIn(text.split('. ')[0]!);
   const named = ids.length === 0 ? candidates : candidates.filter(({ id }) => ids.includes(id));
   const term = Number(/starts term (\d+)/.exec(text)?.[1] ?? termOf(named[0]?.server ?? null) + 1) - 1;
   const rivals = named.filter(({ server }) => termOf(server) === term);

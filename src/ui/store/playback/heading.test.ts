@@ -122,3 +122,51 @@ test('a selected event is released when the clock leaves it, and a selected serv
   actions.seek(0);
   expect(state().selection.kind).toBe('server');
 });
+
+/** Isolates the first leader, and returns its id. */
+async function isolateLeader({ actions, state }: TestStore): Promise<number> {
+  actions.setSpeed(1);
+  actions.seekBy(400_000);
+  await eventually(() => expect(state().currentTime).toBe(400_000));
+  const { id } = state().servers.find((server) => server?.role === 'leader')!;
+  await actions.command('partition', { sides: [[id]] });
+  return id;
+}
+
+test('after a write at an isolated leader, Play moves on to its fate, and never back to the isolation', async () => {
+  const testStore = await openCluster();
+  const { actions, environment, state } = testStore;
+  const target = await isolateLeader(testStore);
+  await actions.command('write', { op: 'set', key: 'x', value: '4', target });
+  actions.setSpeed(0.02);
+  actions.togglePlay();
+  const texts = new Set<string>();
+  while (state().currentTime < 430_000) {
+    texts.add(selectLiveHeading(state()).text);
+    await environment.advance(FRAME_MS);
+  }
+  expect([...texts]).toEqual([`C1 sends x=4 to S${target}`, `S${target} accepts x=4 but can’t commit it`]);
+  actions.togglePlay();
+  actions.seek(400_001);
+  await eventually(() => expect(selectLiveHeading(state()).text).toBe(`S${target} is isolated`));
+});
+
+test('a switch of the clock is neither a heading nor a stop', async () => {
+  const testStore = await openCluster();
+  const { actions, state } = testStore;
+  await isolateLeader(testStore);
+  const start = state().eventCount;
+  for (const clock of ['manual', 'auto'] as const) await actions.command('setClock', { clock });
+  const end = state().eventCount;
+  expect(selectLiveHeading(state()).text).toMatch(/is isolated$/);
+  async function eventCountAfter(move: () => void): Promise<number> {
+    const { eventCount } = state();
+    move();
+    await eventually(() => expect(state().eventCount).not.toBe(eventCount));
+    await eventually(() => expect(state().runUntilSearch).toBeNull());
+    return state().eventCount;
+  }
+  await eventCountAfter(actions.nextKeyEvent);
+  expect(await eventCountAfter(actions.previousKeyEvent)).toBeLessThanOrEqual(start);
+  expect(await eventCountAfter(actions.nextKeyEvent)).toBeGreaterThan(end);
+});

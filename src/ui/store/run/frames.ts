@@ -14,6 +14,7 @@ import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
 import type { WritableLiveState } from './live.ts';
 import { emptyMergedFrame, mergeFrame, type MergedFrame } from './merged-frame.ts';
+import { selectLiveNews } from './news.ts';
 import type { FrameListener, WorkerSession } from './session.ts';
 import type { RunState } from './state.ts';
 import { NO_SERVER } from '#ui/geometry/server-ids.ts';
@@ -106,8 +107,14 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     const { now: _now, nextEventAt: _nextEventAt, undoLabel: _undoLabel, ...fields } = mergedFrame;
     const state = getState();
     const serverCount = mergedFrame.servers.length - 1; // Index 0 is unused.
+    const movesOn = jumpCount === state.jumpCount && fields.eventCount >= state.eventCount && !fields.isManualClock;
+    const held = movesOn ? state.pausedNews : null;
+    const pausedNews = live.playing
+      ? held
+      : selectLiveNews({ ...fields, currentTime: mergedFrame.now, playing: false, pausedNews: held });
     const changes = {
       ...fields,
+      pausedNews,
       ...deselectMissingServers(state, serverCount),
       jumpCount,
       serverCount,

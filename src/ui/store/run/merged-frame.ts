@@ -17,6 +17,7 @@ export interface MergedFrame extends Omit<
   | 'jumpCount'
   | 'currentTime'
   | 'playing'
+  | 'pausedNews'
   | 'speed'
   | 'headline'
   | 'serverCount'

@@ -2,21 +2,23 @@
 import { type Deletion, type EventNews, outranks } from '#history/news/types.ts';
 import type { RunState } from './state.ts';
 
-type NewsState = Pick<RunState, 'news' | 'splitVote' | 'currentTime' | 'isManualClock'>;
+type NewsState = Pick<RunState, 'news' | 'splitVote' | 'currentTime'>;
 
 /** Returns the news that is recent enough to be the heading, or null if the heading is a split vote or the state. */
-export function selectRecentNews({ news, splitVote, currentTime, isManualClock }: NewsState): EventNews | null {
-  const { top, until } = news;
+export function selectRecentNews({ news, splitVote, currentTime }: NewsState): EventNews | null {
+  const { top, until, yieldsToSplit } = news;
   if (top === null || currentTime >= until) return null;
-  return splitVote === null || (isManualClock && outranks(top.kind, 'split')) ? top : null;
+  return splitVote === null || !yieldsToSplit ? top : null;
 }
 
 /** Like `selectRecentNews`, but a run that is paused at the very moment of an event tells that. */
-export function selectLiveNews(state: NewsState & Pick<RunState, 'playing'>): EventNews | null {
-  const { news, splitVote, playing, currentTime } = state;
+export function selectLiveNews(state: NewsState & Pick<RunState, 'playing' | 'pausedNews'>): EventNews | null {
+  const { news, splitVote, playing, currentTime, pausedNews } = state;
   const { latest, isLatestNotable } = news;
-  if (playing || latest === null || latest.row.at !== currentTime || !isLatestNotable) return selectRecentNews(state);
-  return splitVote === null || outranks(latest.kind, 'split') ? latest : selectRecentNews(state);
+  const isAtEvent = !playing && isLatestNotable && latest?.row.at === currentTime;
+  if (isAtEvent && (splitVote === null || outranks(latest.kind, 'split'))) return latest;
+  const recent = selectRecentNews(state);
+  return recent && pausedNews && pausedNews.row.id > recent.row.id ? pausedNews : recent;
 }
 
 /** Returns the entries that servers have just deleted, while they stay visible. */

@@ -20,7 +20,7 @@ import type {
 } from '#frame/types.ts';
 import type { StateHeadline } from '#narration/state/headline.ts';
 import type { SplitVote } from '#sim/analysis/split-vote.ts';
-import { type News, NO_NEWS } from '#history/news/types.ts';
+import { type EventNews, type News, NO_NEWS } from '#history/news/types.ts';
 
 export interface RunState {
   /** `loading` lasts until the worker's first frame. `stopped` means that the worker has crashed. */
@@ -46,6 +46,8 @@ export interface RunState {
   readonly splitVote: SplitVote | null;
   /** What has just happened. Read it through the selectors in `news.ts`. */
   readonly news: News;
+  /** The heading at the last pause, until a jump. While time moves on from there, no earlier event replaces it. */
+  readonly pausedNews: EventNews | null;
   readonly network: NetworkState;
   readonly membership: MembershipState;
   readonly logs: LogWindow;
@@ -124,6 +126,7 @@ export const initialRunState: RunState = {
   omittedMessageCount: 0,
   splitVote: null,
   news: NO_NEWS,
+  pausedNews: null,
   network: {
     revision: 0,
     cuts: [],

@@ -99,6 +99,10 @@ export function findEvent(
   return isBackward ? findBefore(session, goal) : findAfter(session, goal, limits);
 }
 
+/** A switch between the clocks is no event of Raft, and changes nothing on the screen. */
+const isMarkedStop = (event: SimEvent, marks: number): boolean =>
+  (event.marks & marks) !== 0 && event.command?.name !== 'setClock';
+
 function findAfter(session: SimulationSession, goal: EventSearchGoal, limits: EventSearchLimits): SessionChangeResult {
   const history = currentHistory(session);
   if (goal.kind === 'time') return runToTime(session, limits);
@@ -109,17 +113,19 @@ function findAfter(session: SimulationSession, goal: EventSearchGoal, limits: Ev
     const result = runUntilEvent(
       history,
       limits,
-      (event) => isStop(history.world, event) || (event.marks & marks) !== 0,
+      (event) => isStop(history.world, event) || isMarkedStop(event, marks),
     );
     // A lesson's limit may lie after the last event that it allows.
     if (history.isFrozen && 'search' in result && result.search.isFinished && !result.search.found)
       seek(history, endMoment(history));
     return result;
   }
-  const matchingEvent = findNextEvent(history, history.world.events, marks);
+  let matchingEvent = findNextEvent(history, history.world.events, marks);
+  while (matchingEvent && !isMarkedStop(matchingEvent, marks))
+    matchingEvent = findNextEvent(history, matchingEvent.id + 1, marks);
   if (matchingEvent !== null) return stopAt(session, matchingEvent.id);
   goToEnd(session);
-  return runUntilEvent(history, limits, (event) => (event.marks & marks) !== 0);
+  return runUntilEvent(history, limits, (event) => isMarkedStop(event, marks));
 }
 
 function goToEnd(session: SimulationSession): void {
@@ -164,7 +170,9 @@ function findPreviousMarkedEvent(history: History, marks: number): SimEvent | nu
     (latest.marks & EventMark.userAction) !== 0 &&
     latest.id > history.commandEventIds[lastStepIndex]! &&
     events <= momentAfterAction(history, actionFrom(history, lastStepIndex)).events;
-  return findLastEvent(history, isCommandOfCurrentStep ? latest.id : events - 1, marks);
+  let stop = findLastEvent(history, isCommandOfCurrentStep ? latest.id : events - 1, marks);
+  while (stop && !isMarkedStop(stop, marks)) stop = findLastEvent(history, stop.id, marks);
+  return stop;
 }
 
 function stopAt(session: SimulationSession, event: EventId): SessionChangeResult {

@@ -93,7 +93,7 @@ const byCommand = (pattern: RegExp, ...names: readonly string[]): Claim => [
 
 /** The first pattern that matches a heading decides. */
 const CLAIMS: readonly Claim[] = [
-  byServer(/^S(\d+) .*deletes (.*)/, (event, _, names) => {
+  byServer(/^S(\d+) .*deletes? (.*)/, (event, _, names) => {
     const commands = names!.match(/\w[=+]\d+/g) ?? [];
     return truncates(event) && commands.every((command) => commandsIn(event.before).includes(command));
   }),
@@ -119,16 +119,19 @@ const CLAIMS: readonly Claim[] = [
   byCommand(/^The link \w+ S(\d+) \w+ S(\d+) heals$/, 'healLink', 'healOneWay'),
   [
     /^(.*) (?:is|are) committed$/,
-    (events, _, names) =>
-      events.some((event) => {
-        const { before, after, beforeCompaction } = event;
-        if (roleOf(before) !== 'leader' || after === null) return false;
+    (events, _, names) => {
+      const entries = events.flatMap(({ before, after, beforeCompaction }) => {
+        if (roleOf(before) !== 'leader' || after === null) return [];
         const [from, to] = [before!.volatile.commitIndex, after.volatile.commitIndex];
-        const { log } = (beforeCompaction ?? after).persistent;
-        const commands = Array.from({ length: to - from }, (__, i) => entryText(entryAt(log, from + i + 1)!));
-        if (names!.startsWith('Entr')) return to > from && names!.endsWith(` ${to}`);
-        return to > from && (names!.match(/\w[=+]\d+/g) ?? []).every((command) => commands.includes(command));
-      }),
+        return Array.from({ length: to - from }, (__, i) =>
+          entryAt((beforeCompaction ?? after).persistent.log, from + i + 1)!,
+        );
+      });
+      const [named, committed] = names!.startsWith('Entr')
+        ? [names!.match(/\d+/g)!, entries.map(({ index }) => `${index}`)]
+        : [names!.match(/\w[=+]\d+/g) ?? [], entries.map(entryText)];
+      return entries.length > 0 && named.every((name) => committed.includes(name));
+    },
   ],
   [
     /^Split vote (?:between|among) (.*)$/,
@@ -173,8 +176,8 @@ function problemsOf(
   });
   return [
     isTrue?.(events, end, ...pattern!.exec(headline)!.slice(1)) === false && 'is false',
-    events.some(truncates) && !headline.includes('deletes') && 'hides a deletion',
-    hasLastingWin && !/deletes|wins/.test(headline) && 'hides a win',
+    events.some(truncates) && !/deletes? /.test(headline) && 'hides a deletion',
+    hasLastingWin && !/deletes? |wins/.test(headline) && 'hides a win',
     (headline === '' || headline.length > STORY_LIMITS.headline) && 'has no headline that fits',
     !/^([^.]|\.\d)+\.( ([^.]|\.\d)+\.)?$/.test(note) && 'is not one or two sentences',
     note.split(' ').length > 45 && 'is too long',

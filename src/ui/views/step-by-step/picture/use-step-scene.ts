@@ -1,5 +1,6 @@
 /** Adds to the worker's scene what only the page knows, such as the heading's event and the choice of voters. */
 import { useMemo, useState } from 'react';
+import type { EventNews } from '#history/news/types.ts';
 import type { Scene } from '#scene/types.ts';
 import { sceneForView } from '#ui/components/picture/view-scene.ts';
 import { selectStepWithOpenQuestion } from '#ui/hooks/use-scenario-story.ts';
@@ -27,7 +28,7 @@ export function useStepScene(
   // After a move through the steps, the old scene keeps its marks until the new one has arrived.
   const [marks, setMarks] = useState(current);
   if (marks !== current && (view.isSettled || view.isAnimating || choice)) setMarks(current);
-  const { eventServers, nextMessage } = marks;
+  const { eventServers, newEntries, nextMessage } = marks;
   const isTask = useStore(selectIsTask);
   const hidesLeftovers = useStore(selectHidesLeftovers);
   const isAboutDeletion = useStore((state) => selectRecentNews(state)?.kind === 'deletion') && !choice;
@@ -39,6 +40,7 @@ export function useStepScene(
     const source = {
       ...scene,
       eventServers,
+      newEntries,
       messages: [...endedMessages, ...scene.messages],
       ...(hidesBallot && { tally: { ...scene.tally, decisions: [] } }),
       ...(!isTask && { nextMessage }),
@@ -48,19 +50,44 @@ export function useStepScene(
       ({ request }) => request !== '' || source.tally.decisions.length === 0,
     );
     return adaptScene(hidesLeftovers ? withoutLeftovers(source) : { ...source, waitingClients }, notes, onlyView);
-  }, [scene, endedMessages, eventServers, nextMessage, isTask, hidesLeftovers, hidesBallot, notes, onlyView]);
+  }, [
+    scene,
+    endedMessages,
+    eventServers,
+    newEntries,
+    nextMessage,
+    isTask,
+    hidesLeftovers,
+    hidesBallot,
+    notes,
+    onlyView,
+  ]);
 }
 
 /** The marks are about the step's result. They would compete with the servers that the user chooses. */
-const selectMarks = (state: State, areShown: boolean): Required<Pick<Scene, 'eventServers' | 'nextMessage'>> => ({
+const selectMarks = (
+  state: State,
+  areShown: boolean,
+): Required<Pick<Scene, 'eventServers' | 'newEntries' | 'nextMessage'>> => ({
   eventServers: areShown ? selectEventServers(state) : [],
+  newEntries: areShown ? selectNewEntries(state) : [],
   nextMessage: areShown ? (selectNewStep(state)?.message ?? null) : null,
 });
 
+const selectNewEntries = (state: State): NonNullable<Scene['newEntries']> =>
+  (selectRecentNews(state)?.catchUps ?? []).flatMap(({ follower, stored }) =>
+    stored ? { server: follower, firstIndex: stored.firstIndex, lastIndex: stored.lastIndex } : [],
+  );
+
 function selectEventServers(state: State): readonly number[] {
   const news = selectRecentNews(state);
-  return news ? [news.row.server] : (state.splitVote?.candidates.map(({ server }) => server) ?? []);
+  return news ? serversIn(news) : (state.splitVote?.candidates.map(({ server }) => server) ?? []);
 }
+
+const serversIn = ({ row, defeat, catchUps, others = [] }: EventNews): readonly number[] => [
+  ...(catchUps?.map(({ follower }) => follower) ?? [defeat?.candidate ?? row.server]),
+  ...others.map((other) => other.row.server),
+];
 
 /** `notes` replaces the text next to some servers. */
 function adaptScene(source: Scene, notes: Scene['serverNotes'], onlyView: OnlyView): Scene {

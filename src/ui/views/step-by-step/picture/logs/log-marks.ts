@@ -1,6 +1,6 @@
 /**
  * The marks of Live's logs in the picture of Step by step: commitIndex, the selected leader's view of each log, and the
- * entries that will be overwritten.
+ * entries that are new or will be overwritten.
  */
 import type { LogMark, Still, StillRow } from '#figures/still/types.ts';
 import type { ServerState } from '#history/shown-state.ts';
@@ -8,7 +8,7 @@ import type { Scene } from '#scene/types.ts';
 import { entryAt } from '#ui/geometry/logs/cells.ts';
 import { stepsText } from '../text.ts';
 
-export function withLogMarks(still: Still, { servers, logs }: Scene, selected: number): Still {
+export function withLogMarks(still: Still, { servers, logs, newEntries = [] }: Scene, selected: number): Still {
   const leader = servers.find(({ id, role, status }) => id === selected && role === 'leader' && status !== 'down');
   function marksOf({ id, status, commitIndex }: ServerState): readonly LogMark[] {
     const pointers = (['matchIndex', 'nextIndex'] as const).flatMap((kind) => {
@@ -26,11 +26,17 @@ export function withLogMarks(still: Still, { servers, logs }: Scene, selected: n
     entries
       .filter(({ index }) => entryAt(logs, id, index)?.willBeOverwritten)
       .map(({ index }) => ({ kind: 'overwritten', index, label: stepsText.logs.willBeOverwritten(id, index) }));
+  function newEntryMarks({ id, entries }: StillRow): readonly LogMark[] {
+    const span = newEntries.find(({ server }) => server === id);
+    return entries
+      .filter(({ index }) => span && span.firstIndex <= index && index <= span.lastIndex)
+      .map(({ index }) => ({ kind: 'focus', index, label: stepsText.logs.isNew(id, index) }));
+  }
   return {
     ...still,
     rows: still.rows.map((row) => ({
       ...row,
-      marks: [...row.marks, ...marksOf(servers[row.id - 1]!), ...overwrittenMarks(row)],
+      marks: [...row.marks, ...newEntryMarks(row), ...marksOf(servers[row.id - 1]!), ...overwrittenMarks(row)],
     })),
   };
 }

@@ -45,7 +45,9 @@ import {
   isTrueHeading,
   obviousSplitTerm,
   requiredMentions,
+  requiredStepMentions,
 } from '#ui/testing/heading-oracle.ts';
+import { stepHeading } from '../step-by-step/picture/step-heading.ts';
 
 const NEVER = (): boolean => false;
 
@@ -102,6 +104,22 @@ function jointConsensusRun(seed: number): Subject {
   return subjectOf(history);
 }
 
+/** The leader crashes with an entry that only it has, and returns once it has been replaced. */
+function conflictRun(seed: number): Subject {
+  const history = createHistory(runWith({}, 3, seed));
+  advance(history, 500 * MS);
+  const server = leaderOf(history.world);
+  issueCommand(history, 'partition', { sides: [[server]] });
+  issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: server });
+  advance(history, 1000 * MS);
+  issueCommand(history, 'crash', { server });
+  advance(history, 1100 * MS);
+  issueCommand(history, 'healAll', {});
+  issueCommand(history, 'restart', { server });
+  advance(history, 1300 * MS);
+  return subjectOf(history);
+}
+
 function recorded(simulate: (afterEachStep: (history: History) => void) => void): Subject {
   let last: History | undefined;
   simulate((history) => (last = history));
@@ -124,6 +142,7 @@ function openPage({ run, options = {} }: Subject, { events, now }: Moment, recor
       currentTime,
       branch: undefined,
       playing: false,
+      pausedNews: null,
     };
     // A violation replaces the heading, but the heading has to be true without it.
     const headline = headlineOf({
@@ -154,12 +173,18 @@ function replay({ run, end, options }: Subject): { events: readonly SimEvent[]; 
 
 const seenTexts: string[] = [];
 
-function expectTrue({ context, text, why }: Heading, { world }: History, events: readonly SimEvent[]): void {
+function expectTrue(
+  { context, text, why }: Heading,
+  history: History,
+  allEvents: readonly SimEvent[],
+  events = recentEvents(history, allEvents),
+): void {
+  const { world } = history;
   const whole = `${text}. ${why}`;
   seenTexts.push(whole);
   const place = `${context} | ${whole} after ${world.events} events`;
   expect(place).not.toMatch(/undefined|NaN|null|S0\b|\[object/);
-  expect(isTrueHeading(whole, { world, events }), place).toBe(true);
+  expect(isTrueHeading(whole, { world, events, allEvents }), place).toBe(true);
   expect(isTrueContext(context, world), place).toBe(true);
 }
 
@@ -180,8 +205,8 @@ function checkKeyEvents(subject: Subject): void {
     const { events: count } = page.history.world;
     if (!('search' in result && result.search.found) || count > events.length) break;
     const heading = page.heading();
-    expectTrue(heading, page.history, recentEvents(page.history, events));
-    textByEvent.set(count - 1, heading.text);
+    expectTrue(heading, page.history, events);
+    textByEvent.set(count - 1, `${heading.text}. ${heading.why}`);
     if (/^Split vote/m.test(`${heading.context}\n${heading.text}`)) namedTerms.add(page.view().headline.term);
   }
   for (const event of events)
@@ -206,14 +231,14 @@ function checkPlayback(subject: Subject): void {
     const to = played.history.world.now + 31 * MS;
     advanceSession(played.session, { to, stopAt: subject.end, stopOnNonRoutineMessage: true, isOutOfTime: NEVER });
     const heading = played.heading({ playing: true });
-    expectTrue(heading, played.history, recentEvents(played.history, events));
+    expectTrue(heading, played.history, events);
     samples.push([currentMoment(played.history), heading, played.heading()]);
   }
   for (const [i, [moment, playing, paused]] of samples.toReversed().entries()) {
     if (i % 9 !== 0) continue;
     seekSession(sought.session, { kind: 'moment', moment });
     expect([sought.heading({ playing: true }), sought.heading()]).toEqual([playing, paused]);
-    expectTrue(sought.heading(), sought.history, recentEvents(sought.history, events));
+    expectTrue(sought.heading(), sought.history, events);
     if (i % 63 === 0) expect(openPage(subject, moment).heading()).toEqual(paused);
   }
 }
@@ -241,6 +266,7 @@ const KINDS: readonly (readonly [string, number, (seed: number) => Subject])[] =
   ['a rule off', RULES.length, (seed) => faultyRun(seed, 4, { disabledRules: [RULES[seed % RULES.length]!] })],
   ['another implementation', 2, (seed) => faultyRun(seed, 4, {}, OTHER_RAFT)],
   ['lost disks and given logs', 4, (seed) => recorded((each) => simulateLeaderChurn(seed, each, 40, 'all'))],
+  ['a conflicting log', 2, conflictRun],
   ['joint consensus', 3, jointConsensusRun],
   ['membership changes', 4, (seed) => recorded((each) => simulateMembershipChurn(seed, each, 20))],
 ];
@@ -254,21 +280,23 @@ describe('the heading', { tags: ['slow'] }, () => {
     }
   });
 
-  test('is true after each random step, and is about that step', () => {
-    for (let seed = 1; seed <= scaledCaseCount(25); seed++) {
+  test('is true after each random step, and names its own action, every deletion and every step-down', () => {
+    for (let seed = 1; seed <= scaledCaseCount(100); seed++) {
       const history = shownHistory(playRandomSteps(seed, 40));
       const subject = subjectOf(history);
       const { events } = replay(subject);
       const page = openPage(subject, subject.end);
       let start = 0;
-      for (const { end } of listStepRows(history)) {
+      for (const row of listStepRows(history)) {
+        const { end } = row;
         seekSession(page.session, { kind: 'moment', moment: end });
         const state = page.view();
         const heading = headingOf(state, selectRecentNews(state));
         const ownEvents = events.slice(start, end.events);
-        expectTrue(heading, page.history, ownEvents);
-        if (ownEvents.flatMap(requiredMentions).some(({ source }) => source.endsWith('deletes')))
-          expect(heading.text).toContain('deletes');
+        expectTrue(heading, page.history, events, ownEvents);
+        const { text, why } = stepHeading({ ...state, scenario: null }, row);
+        for (const mention of requiredStepMentions(ownEvents))
+          expect(`${text}. ${why}`, `seed ${seed}: ${row.title}`).toMatch(mention);
         start = end.events;
       }
     }

@@ -1,0 +1,123 @@
+/** Chooses the news of one action under the manual clock: a step, or a command outside of any step. */
+import { lastIndex, termAt } from '#raft/core/log.ts';
+import type { ServerId } from '#raft/core/types.ts';
+import { EventMark, type SimEvent } from '#sim/state/types.ts';
+import { decodeStep } from '#sim/steps/definitions.ts';
+import { outcomesOf } from '../describe/event-row.ts';
+import type { EventOutcome } from '../describe/outcome.ts';
+import type { History } from '../record/history.ts';
+import { eventById } from '../record/replay.ts';
+import { defeatAsOf } from './defeats.ts';
+import { newsOfEvent, spanOf, topNewsAmong, withOtherNews } from './ranking.ts';
+import { repairIn } from './repairs.ts';
+import { writeAppendedIn } from './stuck-writes.ts';
+import type { CatchUp, EventNews } from './types.ts';
+
+export interface NewsOfAction {
+  readonly top: EventNews | null;
+  /** `own` if `top` is the action's own write, read or fault, and `untold` if no event can stand for that. */
+  readonly subject: 'own' | 'untold' | 'none';
+}
+
+/** `events` are those of the action. A delivery is told as a repair only if the history's present is at their end. */
+export function newsOfAction(history: History, events: readonly SimEvent[]): NewsOfAction {
+  const command = events[0]!.command!;
+  const isStep = command.name === 'step';
+  const name = isStep ? decodeStep(command.args.action).name : command.name;
+  const main = events.find((event) => event.command?.name === name);
+  const ranked = topNewsAmong(history, events);
+  const tell = (news: EventNews | null, subject: NewsOfAction['subject'] = 'none'): NewsOfAction => ({
+    top: news ? withOtherNews(history, news, events) : ranked,
+    subject,
+  });
+  if (name === 'setClock') return tell(null);
+  if (isStep && (name === 'write' || name === 'read' || name === 'retry')) {
+    const own = name !== 'retry' && main ? operationNews(history, main, events) : null;
+    return tell(own, own ? 'own' : 'untold');
+  }
+  if (main && (name === 'drop' || newsOfEvent(history, main).kind === 'fault'))
+    return tell(newsOfEvent(history, main), 'own');
+  if (main && (!isStep || name === 'deliver') && (ranked === null || ranked.row.id === main.id))
+    return tell(newsInDetail(history, main));
+  if (name === 'campaign' && ranked?.kind !== 'win') {
+    const defeat = defeatNews(history, events);
+    return tell(defeat, defeat === null && ranked?.kind === 'stepDown' ? 'untold' : 'none');
+  }
+  return tell(name === 'replicate' && ranked === null ? catchUpNews(history, events) : null);
+}
+
+/** Adds what is told only about a single event, which has just happened: its part in a repair or in a lost election. */
+export function newsInDetail(history: History, event: SimEvent): EventNews {
+  const news = newsOfEvent(history, event);
+  const has = (kind: EventOutcome['what']): boolean => news.row.outcomes.some(({ what }) => what === kind);
+  const defeat = news.kind === 'detail' && (has('countsVote') || has('countsPreVote')) && defeatAsOf(history, event);
+  if (defeat) return { ...news, defeat };
+  const repair = repairIn(history, history.world, event);
+  // A request that a leader sends is told only if the event did nothing more important.
+  const isMinor = news.kind === 'detail' && event.envelope?.body.type !== 'ClientRequest';
+  return repair && (isMinor || repair.stage === 'accepted' || repair.stage === 'acknowledged')
+    ? { ...news, repair }
+    : news;
+}
+
+/** Returns the new entry of a write, or the result of a read. Null if the operation didn't get that far. */
+function operationNews(history: History, { operation }: SimEvent, events: readonly SimEvent[]): EventNews | null {
+  const last = events.findLast((event) => operation !== null && event.operation?.id === operation.id);
+  if (last === undefined) return null;
+  const { id, readMode, responseEventId, client } = last.operation!;
+  if (readMode === null) {
+    const append = events.findLast((event) => writeAppendedIn(history, event)?.id === id);
+    const news = append ? newsOfEvent(history, append) : null;
+    return news && !news.stuckWrite ? partOf(news, ({ what }) => what === 'appendsCommand') : news;
+  }
+  const read = outcomesOf(last).find((outcome) => outcome.what === 'clientGetsReadResult');
+  if (read === undefined) return null;
+  const response = newsOfEvent(history, eventById(history, responseEventId)!);
+  return { ...partOf(response, (outcome) => outcome.what === 'servesRead' && outcome.client === client), read };
+}
+
+const partOf = ({ row }: EventNews, isKept: (outcome: EventOutcome) => boolean): EventNews => ({
+  kind: 'detail',
+  row: { ...row, outcomes: row.outcomes.filter(isKept) },
+});
+
+/** The last reply has the whole count. */
+function defeatNews(history: History, events: readonly SimEvent[]): EventNews | null {
+  const last = events.findLast(({ command }) => command?.name === 'deliver' || command?.name === 'timeout');
+  const defeat = last && defeatAsOf(history, last);
+  if (!defeat) return null;
+  const decisive = events.findLast((event) => newsOfEvent(history, event).defeat?.term === defeat.term);
+  return { ...newsOfEvent(history, decisive ?? last), kind: 'defeat', defeat };
+}
+
+/** Returns the followers that stored entries or installed a snapshot in the events, as news of the last of them. */
+function catchUpNews(history: History, events: readonly SimEvent[]): EventNews | null {
+  const changes = events.filter(
+    ({ envelope, before, after, marks }) =>
+      envelope !== null &&
+      'leaderId' in envelope.body &&
+      after !== null &&
+      (marks & EventMark.truncate) === 0 &&
+      lastIndex(after.persistent.log) > lastIndex(before!.persistent.log),
+  );
+  const last = changes.at(-1);
+  if (last === undefined) return null;
+  const leader = last.envelope!.from;
+  const leaderEvent = events.findLast(({ server, after }) => server === leader && after !== null);
+  const leaderLog = (leaderEvent ?? eventById(history, last.envelope!.sendEventId)!).after!.persistent.log;
+  function catchUpOf(follower: ServerId): CatchUp {
+    const own = changes.filter(({ server }) => server === follower);
+    const { log } = own.at(-1)!.after!.persistent;
+    const snapshot = own.findLast(({ envelope }) => envelope!.body.type === 'InstallSnapshotRequest');
+    const snapshotIndex = snapshot?.after!.persistent.log.base.index ?? 0;
+    const firstIndex = Math.max(snapshotIndex, lastIndex(own[0]!.before!.persistent.log)) + 1;
+    return {
+      follower,
+      snapshotIndex,
+      stored: firstIndex > lastIndex(log) ? null : spanOf(log, firstIndex, lastIndex(log)),
+      isUpToDate: termAt(log, lastIndex(leaderLog)) === termAt(leaderLog, lastIndex(leaderLog)),
+    };
+  }
+  const followers = [...new Set(changes.map(({ server }) => server))].sort((a, b) => a - b);
+  return { ...newsOfEvent(history, last), sender: leader, catchUps: followers.map(catchUpOf) };
+}

@@ -1,0 +1,40 @@
+/** Recognizes a write that a leader accepts although it can't get a majority for it. */
+import { connectivityOf, quorumStatusAt } from '#sim/analysis/connectivity.ts';
+import { isolationReason, reachabilityOf } from '#sim/analysis/reachability.ts';
+import type { SimOperation } from '#sim/state/operation.ts';
+import { EventMark, type SimEvent } from '#sim/state/types.ts';
+import { nodeOf } from '#sim/state/world.ts';
+import type { History } from '../record/history.ts';
+import { momentAfter } from '../record/navigation.ts';
+import { eventById, worldAt } from '../record/replay.ts';
+import type { StuckWrite } from './types.ts';
+
+/** Returns the client's write whose entry a leader appends in the event, or null. */
+export function writeAppendedIn(history: History, { envelope, marks }: SimEvent): SimOperation | null {
+  if ((marks & EventMark.append) === 0 || envelope?.body.type !== 'ClientRequest') return null;
+  const operation = eventById(history, envelope.sendEventId)?.operation;
+  return operation?.readMode === null && envelope.body.command['op'] !== 'register' ? operation : null;
+}
+
+/** The writes of automatic clients are too many to be news. */
+export function appendsUserWrite(history: History, event: SimEvent): boolean {
+  const write = writeAppendedIn(history, event);
+  return write !== null && eventById(history, write.invokeEventId)!.command !== null;
+}
+
+export function stuckWriteIn(history: History, event: SimEvent): StuckWrite | null {
+  if (history.world.externalRaftStep !== null || !appendsUserWrite(history, event)) return null;
+  const world = worldAt(history, momentAfter(history, event.id));
+  const [network, leader] = [connectivityOf(world), nodeOf(world, event.server)];
+  const { currentTerm } = leader.server.persistent;
+  const reason = isolationReason(network, { id: leader.id, currentTerm });
+  if (reason === '' || world.disabledRules.length > 0) return null;
+  const { reached, responding } = reachabilityOf(network, leader.id);
+  return {
+    reason,
+    reach: quorumStatusAt(world, leader, reason === 'cannotReachMajority' ? reached : responding),
+    isStale: world.nodes.some(
+      ({ server }) => server.volatile.role.name === 'leader' && server.persistent.currentTerm > currentTerm,
+    ),
+  };
+}

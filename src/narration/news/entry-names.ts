@@ -1,0 +1,27 @@
+import type { EntrySpan } from '#history/news/types.ts';
+import { capitalize, formatList } from '#sim/util/english.ts';
+import { commandName, entryRangeText } from '../core/names.ts';
+import { plainText } from '../core/parts.ts';
+
+/** Longer commands would wrap the heading on a phone, so their entries are named by index. */
+const MAX_NAMES_LENGTH = 22;
+
+export const sizeOf = ({ firstIndex, lastIndex }: EntrySpan): number => lastIndex - firstIndex + 1;
+
+/** "x=5 and x=6", or "entries 4 to 9". A command keeps its case even if it opens a sentence. */
+export function entryNames(span: EntrySpan, { opensSentence = false } = {}): string {
+  const { firstIndex, lastIndex } = span;
+  const entries = span.entries.filter(({ index }) => firstIndex <= index && index <= lastIndex);
+  const names = formatList(
+    entries.map(({ text }) => commandName(text)),
+    'and',
+  );
+  const areCommands =
+    entries.length === sizeOf(span) && entries.every(({ kind, text }) => kind === 'command' && text !== 'register');
+  if (areCommands && names.length <= MAX_NAMES_LENGTH) return names;
+  const range = plainText(entryRangeText(firstIndex, lastIndex));
+  return opensSentence ? capitalize(range) : range;
+}
+
+export const committedText = (span: EntrySpan): string =>
+  `${entryNames(span, { opensSentence: true })} ${sizeOf(span) === 1 ? 'is' : 'are'} committed`;

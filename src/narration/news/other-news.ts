@@ -1,0 +1,54 @@
+/** Words what else happened in a step or on a slide, for the line below the heading. */
+import type { EventNews, News } from '#history/news/types.ts';
+import { isStepDown } from '#history/steps/news.ts';
+import type { ServerId } from '#raft/core/types.ts';
+import { capitalize, plural, shortServerNames } from '#sim/util/english.ts';
+import { committedText, entryNames } from './entry-names.ts';
+
+const serversOf = (items: readonly EventNews[]): readonly ServerId[] =>
+  [...new Set(items.map(({ row }) => row.server))].sort((a, b) => a - b);
+
+const subjectAndVerb = (servers: readonly ServerId[], verb: string): string =>
+  `${capitalize(shortServerNames(servers))} ${verb}${plural(servers.length, 's', '')}`;
+
+const deletionKey = ({ kind, deleted, sender }: EventNews): string => JSON.stringify([kind, deleted, sender]);
+
+/** Returns the deletion, and those of the same entries at other servers, which its heading also names. */
+export const sameDeletions = (news: EventNews): readonly EventNews[] => [
+  news,
+  ...(news.others ?? []).filter((other) => news.deleted && deletionKey(other) === deletionKey(news)),
+];
+
+export function deletionText(deletions: readonly EventNews[]): string {
+  const [servers, { deleted }] = [serversOf(deletions), deletions[0]!];
+  const entries = deleted ? entryNames(deleted) : plural(servers.length, 'its log', 'their logs');
+  return `${subjectAndVerb(servers, 'delete')} ${entries}`;
+}
+
+/** Returns '' if the heading says it all. */
+export function otherNewsText(news: EventNews, basis: News['basis']): string {
+  const { others = [] } = news;
+  const inHeading = sameDeletions(news);
+  const omitsOwnStepDown = news.kind === 'defeat' || inHeading.length > 1;
+  const stepDowns = [...others, ...(omitsOwnStepDown ? [news] : [])].filter(({ row }) => row.outcomes.some(isStepDown));
+  const isReelected = ({ row }: EventNews): boolean =>
+    [news, ...others].some((win) => win.kind === 'win' && win.row.server === row.server && win.row.id > row.id);
+  const [reelected, deposed] = [stepDowns.filter(isReelected), stepDowns.filter((item) => !isReelected(item))];
+  const deletions = others.filter((other) => other.kind === 'deletion' && !inHeading.includes(other));
+  return [
+    ...others.filter(({ kind }) => kind === 'win').map(({ row }) => `S${row.server} wins an election`),
+    ...(reelected.length > 0 ? [`${subjectAndVerb(serversOf(reelected), 'step')} down before winning`] : []),
+    ...(deposed.length > 0 ? [`${subjectAndVerb(serversOf(deposed), 'step')} down`] : []),
+    ...[...new Set(deletions.map(deletionKey))].map((key) =>
+      deletionText(deletions.filter((item) => deletionKey(item) === key)),
+    ),
+    ...others.flatMap(({ committed, row }) => {
+      if (!committed) return [];
+      return basis === 'raft'
+        ? committedText(committed)
+        : `S${row.server} advances commitIndex to ${committed.lastIndex}`;
+    }),
+  ]
+    .map((sentence) => `${sentence}.`)
+    .join(' ');
+}

@@ -1,0 +1,63 @@
+/** Words an election that fails, and a write that gets no majority. The sentences need no picture or earlier heading. */
+import type { Defeat, StuckWrite } from '#history/news/types.ts';
+import { NOBODY, type ServerId } from '#raft/core/types.ts';
+import { capitalize, plural, shortServerNames } from '#sim/util/english.ts';
+import { commandName } from '../core/names.ts';
+import type { EventHeading } from './event-heading.ts';
+
+/** A voter that is down or out of reach may still vote, so only denials make a candidate lose. */
+export function defeatHeading(defeat: Defeat): EventHeading {
+  const { candidate, term, isPreVote, isFinal, winner, missingVotes } = defeat;
+  const result = isPreVote ? 'gets too few pre-votes' : isFinal ? 'loses the election' : 'gets too few votes';
+  return {
+    text: `S${candidate} ${result}`,
+    why:
+      winner === NOBODY
+        ? missingVotes.map((group) => `${capitalize(missingVotesText(defeat, group))}.`).join(' ')
+        : `S${winner} has already won term ${term}.`,
+  };
+}
+
+function missingVotesText(
+  { candidate, term, isPreVote }: Defeat,
+  { reason, voters }: Defeat['missingVotes'][number],
+): string {
+  const vote = isPreVote ? 'pre-vote' : 'vote';
+  const they = (one: string, several: string) => `${shortServerNames(voters)} ${plural(voters.length, one, several)}`;
+  switch (reason) {
+    case 'logNotUpToDate':
+      return `${they(`denies its ${vote}`, `deny their ${vote}s`)}, because S${candidate}’s log is less up-to-date`;
+    case 'votedFor':
+      return `${they('has', 'have')} already voted in term ${term}`;
+    case 'newerTerm':
+      return `${they('is', 'are')} in a later term`;
+    case 'hearsLeader':
+      return `${they('believes', 'believe')} that there is a leader`;
+    case 'down':
+    case 'paused':
+    case 'unreachable':
+      return `${they('is', 'are')} ${reason}`;
+  }
+}
+
+export function stuckWriteHeading(
+  leader: ServerId,
+  command: string,
+  { reason, reach, isStale }: StuckWrite,
+): EventHeading {
+  const accepts = `S${leader} accepts ${commandName(command)}`;
+  const text = `${accepts} but can’t commit it`;
+  const staleness = isStale ? `S${leader} is a stale leader. ` : '';
+  if (reason === 'majorityInLaterTerm')
+    return {
+      text,
+      why: `${staleness}Too many voters are in a later term, and will reject S${leader}’s AppendEntries.`,
+    };
+  const { agreedCount, voterCount, needed, group } = reach;
+  const voters = `${agreedCount} of ${voterCount} ${plural(voterCount, 'voter', 'voters')}${group ? ` in C_${group}` : ''}`;
+  const count = (verb: string) => `${staleness}Only ${voters} can ${verb} the entry, and a majority is ${needed}.`;
+  // An entry that reaches a majority is committed, even if its leader never learns that.
+  return reason === 'cannotHearMajority'
+    ? { text: `${accepts} but can’t hear a majority`, why: count('acknowledge') }
+    : { text, why: count('store') };
+}
