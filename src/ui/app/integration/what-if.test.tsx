@@ -49,3 +49,13 @@ test('Why? follows the presented run although the Playground’s panel is closed
     expect(screen.getAllByRole('region', { name: 'Why?' }).at(-1)).toHaveTextContent(/RequestVote/),
   );
 });
+
+test('a what-if uses the story’s names, and leaves a value that looks like a server alone', async () => {
+  const lines = ['servers: A B C', 'elect A', 'write x=S9', 'replicate to B: A and B store it.'];
+  await renderApp(`#steps/${lines.map(encodeURIComponent).join('/')}`, { reducedMotion: true });
+  await press('f', 'Shift+P', '1');
+  expect(screen.getByRole('menuitem', { name: 'Replicate to C' })).toBeInTheDocument();
+  expect(screen.getByRole('main').textContent).not.toMatch(/S[1-3]/);
+  await press('Escape', 'f');
+  expect(stepsPanel()).toHaveTextContent(/Elect A.*x=S9/);
+});

@@ -4,14 +4,12 @@ import type { RunAssignment } from '#formats/assignment/types.ts';
 import type { SharedRun } from '#formats/link/types.ts';
 import type { AppStore } from '../app-store.ts';
 import type { OpenScenario } from '../run/state.ts';
-import { type StoredRun } from '../run/stored-run.ts';
+import { scenarioWithoutNotes, type StoredRun } from '../run/stored-run.ts';
 import { FIRST_BRANCH } from '#history/branches/types.ts';
 import type { StudentWorkStore } from './student-work.ts';
 
 const SAVE_DELAY_MS = 300;
 const FIELDS_THAT_TRIGGER_SAVE = ['run', 'branches', 'bookmarks', 'currentTime', 'eventCount'] as const;
-
-const scenarioWithoutNotes = (title: string): OpenScenario => ({ name: '', title, story: [], commands: [], text: '' });
 
 const toStoredRun = (
   { run, moment, end }: Pick<SharedRun, 'run' | 'moment' | 'end'>,
@@ -43,8 +41,8 @@ export function createAssignmentRuns(
   async function startAssignment({ title, text }: RunAssignment, link: string): Promise<string> {
     const played = await actions.simulateScenarioWithoutOpening({ text });
     if (played === null) return 'The start of the task could not be simulated. Reload the page and try again.';
-    const { run, end } = played.result;
-    const scenario = { ...scenarioWithoutNotes(title), commands: run.commands, assignment: link };
+    const { run, end, serverNames } = played.result;
+    const scenario = { ...scenarioWithoutNotes(title, serverNames), commands: run.commands, assignment: link };
     // Undo must not remove the actions that lead to the assignment's start.
     return showOnceOpen(runs.switchToPrebuiltRun(toStoredRun({ run, moment: end, end }, scenario)));
   }
@@ -80,7 +78,7 @@ export function createAssignmentRuns(
       if (run === null) return startAssignment(assignment, link);
       // The instructor may have sent a new link with a corrected title or instructions.
       const scenario = {
-        ...scenarioWithoutNotes(assignment.title),
+        ...scenarioWithoutNotes(assignment.title, assignment.scenario.serverNames),
         ...run.scenario,
         title: assignment.title,
         assignment: link,
@@ -88,7 +86,7 @@ export function createAssignmentRuns(
       return open({ ...run, scenario });
     },
     openSubmittedRun: (sharedRun: SharedRun): Promise<string> =>
-      open(toStoredRun(sharedRun, scenarioWithoutNotes(sharedRun.title))),
+      open(toStoredRun(sharedRun, scenarioWithoutNotes(sharedRun.title, sharedRun.serverNames))),
     autosaveAssignment,
   };
 }

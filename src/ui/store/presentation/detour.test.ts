@@ -217,3 +217,36 @@ test('a detour from an answer hides nothing', async () => {
   await settle();
   expect([testStore.state().isWhatIf, selectIsDetourAtQuestion(testStore.state())]).toEqual([true, false]);
 });
+
+const NAMED_STORY = `servers: A B C
+elect A
+question: Who can win next?
+  right: B or C
+  wrong: Nobody
+elect B: B wins.`;
+
+test('an embed’s detour at a question keeps the story’s names, but not its answer', async () => {
+  const { actions, state, store } = await startTestStore();
+  store.setState({ embedded: true });
+  await actions.openScenarioText(NAMED_STORY);
+  await actions.openScenarioAsLesson();
+  await settle();
+  actions.startDetour('run');
+  await settle();
+  expect(selectIsDetourAtQuestion(state())).toBe(true);
+  expect(state().scenario).toMatchObject({ serverNames: ['A', 'B', 'C'], story: [], text: '' });
+});
+
+test('the notes window tells a what-if with the story’s names', async () => {
+  const { actions, state, environment } = await startTestStore();
+  await actions.openScenarioText(NAMED_STORY);
+  actions.startPresentation();
+  await settle();
+  actions.startDetour('run');
+  await settle();
+  environment.presentation.receive({ kind: 'ask', presentation: '' });
+  expect(state().headline.text).toContain('S1');
+  const notes = JSON.stringify(environment.presentation.sentMessages.at(-1));
+  expect(notes).toContain(state().headline.text.replace('S1', 'A'));
+  expect(notes).not.toMatch(/S\d/);
+});

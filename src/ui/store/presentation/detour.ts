@@ -8,7 +8,7 @@ import type { Moment } from '#history/index.ts';
 import type { Run } from '#sim/index.ts';
 import { deepEqual } from '../deep-equal.ts';
 import type { OpenLesson } from '../lessons/state.ts';
-import { type StoredRun, toStoredRun } from '../run/stored-run.ts';
+import { scenarioWithoutNotes, type StoredRun, toStoredRun } from '../run/stored-run.ts';
 import { storeText } from '../text.ts';
 import { isQuestionOpen } from './open-question.ts';
 import type { PresenterDependencies } from './presentation.ts';
@@ -47,9 +47,9 @@ export function createDetour({
       setState({ placeToReturnTo: null });
   });
 
-  /** The run up to what is on the screen, without any later commands. */
+  /** The run up to what is on the screen, without any later commands. Of its story, it keeps only the servers' names. */
   async function shownRun(isWhatIf: boolean): Promise<(StoredRun & { readonly events: number }) | undefined> {
-    const { run, lesson, eventCount, currentTime: at, eventsAtCurrentTime: eventsAtTime } = getState();
+    const { run, scenario, lesson, eventCount, currentTime: at, eventsAtCurrentTime: eventsAtTime } = getState();
     const commands = commandsBefore(run!, { at, eventsAtTime });
     let shown: { readonly run: Run; readonly end: Moment } | undefined = {
       run: { ...run!, commands },
@@ -63,7 +63,16 @@ export function createDetour({
       const { focus } = slideAt(lesson.lesson, lesson.position);
       shown = (await session.request({ type: 'clearHiddenMessages', ...shown, focus }))?.value;
     }
-    return shown && { ...toStoredRun(shown.run), at: shown.end.now, events: shown.end.events, recordedEnd: shown.end };
+    const named = scenario?.serverNames && { scenario: scenarioWithoutNotes('', scenario.serverNames) };
+    return (
+      shown && {
+        ...toStoredRun(shown.run),
+        ...named,
+        at: shown.end.now,
+        events: shown.end.events,
+        recordedEnd: shown.end,
+      }
+    );
   }
 
   async function switchTo(run: StoredRun, addHistoryEntry: boolean): Promise<boolean> {

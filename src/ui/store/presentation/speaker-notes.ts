@@ -1,5 +1,6 @@
 /** Builds the contents of the speaker notes window. On a detour, the slide's notes stay. */
 import { type AnswerOption, optionText } from '#formats/multiple-choice.ts';
+import { withServerNames } from '#formats/server-names.ts';
 import { pollChoicesFor } from '#content/lessons/poll-choices.ts';
 import { fullTextOf, slideAt, slidesOf, stepNoun } from '#content/lessons/slides.ts';
 import type { LessonQuestion, LessonTask } from '#content/lessons/types.ts';
@@ -40,8 +41,8 @@ export function buildSpeakerNotes(state: State, talkTimer: TalkTimer, nextLesson
     // Unused, but a notes window that runs an earlier version of the app requires this field.
     formerFollowUpQuestion: null,
     isOnDetour,
-    headline: slide?.headline ?? headline.text,
-    caption: slide?.caption ?? headline.detail,
+    headline: slide?.headline ?? withServerNames(headline.text, state.scenario?.serverNames),
+    caption: slide?.caption ?? withServerNames(headline.detail, state.scenario?.serverNames),
     clock: `${formatClock(currentTime)} s`,
     isScreenBlank,
     theme,

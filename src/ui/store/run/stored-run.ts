@@ -64,6 +64,16 @@ export const toStoredRun = (run: Run): StoredRun => ({
   scenario: null,
 });
 
+/** For a run that has a title or names for its servers, but no story. */
+export const scenarioWithoutNotes = (title: string, serverNames?: OpenScenario['serverNames']): OpenScenario => ({
+  name: '',
+  title,
+  story: [],
+  commands: [],
+  text: '',
+  ...(serverNames && { serverNames }),
+});
+
 /** Keeps the bookmarks whose branches were restored. If only the current branch was restored, it has a new id. */
 export function restoreBookmarks(
   { branch, branches }: Pick<RunState, 'branch' | 'branches'>,

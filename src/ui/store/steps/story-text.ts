@@ -17,7 +17,7 @@ import type { SeekActions } from '../playback/seek.ts';
 import { DEFAULT_SEED } from '../run/demo-run.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { OpenScenario } from '../run/state.ts';
-import { type StoredRun, toStoredRun } from '../run/stored-run.ts';
+import { scenarioWithoutNotes, type StoredRun, toStoredRun } from '../run/stored-run.ts';
 import { toEndingRun } from '../scenarios/runner.ts';
 import type { ShownText } from '../scenarios/state.ts';
 import { scenarioText } from '../scenarios/text.ts';
@@ -45,7 +45,7 @@ write x=1
 replicate to B: A majority stores the entry.
 check x=1 is committed
 `;
-const NO_SCENARIO: OpenScenario = { name: '', title: '', story: [], commands: [], text: '' };
+const NO_SCENARIO = scenarioWithoutNotes('');
 const ONLY_TEXT_KEPT = 'The run now has only what the text says. Undo brings back its other branches and bookmarks.';
 /** Typing without a longer pause is undone as a whole. */
 const BURST_GAP_MS = 2000;

@@ -141,7 +141,10 @@ function Work(props: {
 }): ReactNode {
   const { submission, assignment, grade, points } = props;
   const { work } = submission;
-  if (work.kind === 'run') return <SubmittedRun sharedRun={work.sharedRun} />;
+  if (work.kind === 'run') {
+    const serverNames = assignment?.kind === 'run' ? assignment.scenario.serverNames : undefined;
+    return <SubmittedRun sharedRun={{ ...work.sharedRun, serverNames }} />;
+  }
   if (work.kind === 'task')
     return (
       <SubmittedTask work={work} task={assignment?.kind === 'task' ? assignment : null} grade={grade} points={points} />
