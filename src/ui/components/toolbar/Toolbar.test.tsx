@@ -1,6 +1,7 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { LazyMenu } from '#ui/kit/controls/lazy-popups.ts';
 import { type State, useStore } from '#ui/store/index.ts';
 import { renderView } from '#ui/testing/render-view.ts';
 import { sampleState } from '#ui/testing/scene.ts';
@@ -13,11 +14,16 @@ const MAIN = ['Crash', 'Cut a link', 'Write'];
 const buttonTexts = () => screen.queryAllByRole('button').map(({ textContent }) => textContent);
 
 function buttonsOf(state: Partial<State> = {}, form: ToolbarForm = 'row', width = 996) {
-  renderView(<ClusterToolbar form={form} width={width} />, {
-    undoLabel: 'Undo crash S1',
-    network: { ...sampleState.network, cuts: [] },
-    ...state,
-  });
+  renderView(
+    <main>
+      <ClusterToolbar form={form} width={width} />
+    </main>,
+    {
+      undoLabel: 'Undo crash S1',
+      network: { ...sampleState.network, cuts: [] },
+      ...state,
+    },
+  );
   return buttonTexts();
 }
 
@@ -111,4 +117,39 @@ test('a small view has fewer buttons, and More starts with the other tools', () 
     'Can this happen?',
     'New cluster…',
   ]);
+});
+
+async function openMore(): Promise<void> {
+  await userEvent.click(screen.getByRole('button', { name: 'More' }));
+  await screen.findByRole('menu');
+}
+
+describe('the open More menu', () => {
+  beforeAll(() => Promise.all([import('./MoreMenu.tsx'), LazyMenu.preload()]));
+
+  test.each([
+    ['row', 359, ['Partition', 'Replicate', 'Heal all', 'Undo']],
+    ['column', 996, ['Partition', 'Replicate', 'Heal all', 'Undo']],
+    ['menu', 390, [...MAIN, 'Partition', 'Replicate', 'Heal all', 'Undo']],
+    ['row', 360, ['Partition', 'Replicate']],
+    ['row', 996, ['Replicate']],
+  ] as const)('of a %s of %i px starts with the tools that have no button', async (form, width, tools) => {
+    buttonsOf({ network: sampleState.network }, form, width);
+    await openMore();
+    const texts = screen.getAllByRole('menuitem').map(({ textContent }) => textContent);
+    expect(texts.slice(0, tools.length + 1)).toEqual(
+      [...tools, 'Read x'].map((label) => expect.stringContaining(label)),
+    );
+  });
+
+  test('enables Add a server when a leader is elected, and keeps the focus', async () => {
+    buttonsOf({ servers: sampleState.servers.map((server) => ({ ...server, role: 'follower' })) });
+    await openMore();
+    const item = screen.getByRole('menuitem', { name: /Add a server/ });
+    expect(item).toHaveAttribute('aria-disabled', 'true');
+    act(() => item.focus());
+    act(() => useStore.setState({ servers: sampleState.servers }));
+    expect(item).not.toHaveAttribute('aria-disabled', 'true');
+    expect(item).toHaveFocus();
+  });
 });

@@ -2,8 +2,8 @@ import { memo, type ReactNode, useRef, useState } from 'react';
 import { useSize } from '#ui/hooks/use-size.ts';
 import { useStoreFields } from '#ui/hooks/use-store-fields.ts';
 import { icons } from '#ui/kit/controls/index.ts';
-import { LazyMenu } from '#ui/kit/controls/lazy-popups.ts';
 import type { ViewportPoint } from '#ui/kit/controls/use-point-anchor.ts';
+import { lazyComponent } from '#ui/kit/lazy-component.tsx';
 import { selectShowsSteps, type State, useStore } from '#ui/store/index.ts';
 import { selectHasSidePanel } from '../clients/client-settings.ts';
 import type { ActionMenuItem } from '../ui-actions/menu-item.ts';
@@ -103,6 +103,8 @@ export const DockedToolbar = memo(function DockedToolbar(props: Omit<ToolbarProp
   );
 });
 
+const MoreMenu = lazyComponent(async () => (await import('./MoreMenu.tsx')).MoreMenu);
+
 interface MoreProps {
   /** The tools that have no button. */
   readonly tools: readonly ToolId[];
@@ -111,38 +113,23 @@ interface MoreProps {
 }
 
 function MoreButton({ tools, opensUpward, getOwnItems }: MoreProps): ReactNode {
-  const [menu, setMenu] = useState<{ readonly at: ViewportPoint; readonly items: readonly ActionMenuItem[] }>();
-  const close = (): void => setMenu(undefined);
-  const open = async (button: HTMLElement): Promise<void> => {
+  const [position, setPosition] = useState<ViewportPoint>();
+  const open = (button: HTMLElement): void => {
     const { left: x, top, bottom } = button.getBoundingClientRect();
-    const { moreMenuItems } = await import('./more-menu.ts');
-    const state = useStore.getState();
-    setMenu({
-      at: opensUpward ? { x, y: top - 4, opensUpward } : { x, y: bottom + 4 },
-      items: [...moreMenuItems(state, tools), ...(getOwnItems?.(state) ?? [])],
-    });
+    setPosition(opensUpward ? { x, y: top - 4, opensUpward } : { x, y: bottom + 4 });
   };
   return (
     <>
       <BarButton
         Icon={icons.Dots}
         aria-haspopup="menu"
-        aria-expanded={menu !== undefined}
-        onClick={({ currentTarget }) => void open(currentTarget)}
+        aria-expanded={position !== undefined}
+        onClick={({ currentTarget }) => open(currentTarget)}
       >
         {mainActionText.more}
       </BarButton>
-      {menu && (
-        <LazyMenu
-          label={mainActionText.more}
-          items={menu.items}
-          position={menu.at}
-          onChoose={(id) => {
-            close();
-            menu.items.find((item) => item.id === id)!.onSelect();
-          }}
-          onClose={close}
-        />
+      {position && (
+        <MoreMenu tools={tools} getOwnItems={getOwnItems} position={position} onClose={() => setPosition(undefined)} />
       )}
     </>
   );
