@@ -190,13 +190,14 @@ export function drawCluster(
     ],
     textSize: layout.textSize,
   }).flatMap((label, i) => (label === null ? [] : { ...label, term: requests[i]!.term ?? 0 }));
-  const loose = placeLooseButtons(scene.waitingClients ?? [], strays, layout, {
+  const loose = placeLooseButtons(scene.waitingClients ?? [], strays, layout, scene.network.sides, {
     symbols: [...symbols, ...marks, ...labels.map(({ box }) => box)],
     lines: [
       ...messages.map(({ route }) => route),
       ...linkFaults.map(({ route }) => route),
-      ...[...partitionBands, ...links].map(({ a, b }) => pointsAlong(a, b)),
+      ...partitionBands.map(({ a, b }) => pointsAlong(a, b)),
     ],
+    idleLinks: links.map(({ a, b }) => pointsAlong(a, b)),
   });
   return {
     layout,

@@ -7,7 +7,8 @@ import type { Scene } from '#scene/types.ts';
 import { buildStepView } from '#workers/simulation/steps/view.ts';
 import { CLIENT_SIZE } from '../geometry/cluster/layout.ts';
 import { SERVER_DISC_RADII } from '../geometry/server.ts';
-import { boxAround, boxContains, boxesOverlap, distance, distanceToBox } from '#ui/geometry/plane.ts';
+import { isBehindBands } from '#ui/geometry/partition.ts';
+import { boxAround, boxCenter, boxContains, boxesOverlap, distance, distanceToBox } from '#ui/geometry/plane.ts';
 import { type ClusterDrawing, drawCluster } from './drawing.ts';
 import { isFromOlderTerm, type MarkPositions } from './routing.ts';
 
@@ -179,3 +180,47 @@ test.each([
   const older = scene.messages.filter((waiting) => isFromOlderTerm(waiting, scene));
   expect([...new Set(older.map(({ kind }) => kind))]).toEqual(olderKinds);
 });
+
+test.each([
+  [[1], [2, 3]],
+  [[2], [3, 1]],
+  [[1], [2, 3, 4, 5]],
+  [[2], [1, 3, 4, 5]],
+  [[3], [5, 1, 2, 4]],
+  [[4], [2, 1, 3, 5]],
+  [
+    [1, 2],
+    [3, 4, 5],
+  ],
+  [
+    [1, 3],
+    [2, 4, 5],
+  ],
+  [
+    [3, 4],
+    [1, 2, 5],
+  ],
+])(
+  'with a leader in %j and one in %j, each client is on its leader’s side, or names it on a full phone',
+  (minority, majority) => {
+    const partition: StepInput = { name: 'partition', args: { sides: [minority, majority] } };
+    const steps = [elect(minority[0]!), partition, WRITE, elect(majority[0]!), WRITE];
+    const scene = sceneAfter(minority.length + majority.length, steps);
+    for (const size of ['phone', 'laptop'] as const) {
+      const drawing = draw(scene, size);
+      const { waitingClients, partitionBands, layout } = drawing;
+      expect(partitionBands).not.toEqual([]);
+      const leaders = [minority[0]!, majority[0]!];
+      const areOnTheirSides = waitingClients.every(
+        ({ box }, i) =>
+          isBehindBands(boxCenter(box), partitionBands) ===
+          isBehindBands(layout.positions[leaders[i]! - 1]!, partitionBands),
+      );
+      expect(areOnTheirSides || size === 'phone').toBe(true);
+      expect(waitingClients.map(({ lines }) => lines.filter((line) => line.startsWith('at')))).toEqual(
+        leaders.map((leader) => (areOnTheirSides ? [] : [`at S${leader}`])),
+      );
+      expectNothingCovered(drawing, size);
+    }
+  },
+);

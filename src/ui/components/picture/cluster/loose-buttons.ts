@@ -1,6 +1,8 @@
 /** Places the buttons of an interactive picture that are on no link: waiting clients, and messages without room on their links. */
+import type { Sides } from '#figures/still/types.ts';
 import type { SceneMessage } from '#scene/messages.ts';
 import type { WaitingClient } from '#scene/types.ts';
+import { sideTestFor } from '../geometry/cluster/bands.ts';
 import { findFreePlaces } from '../geometry/cluster/free-places.ts';
 import type { LabelLine, PlacedClusterLabel } from '../geometry/cluster/labels.ts';
 import type { ClusterLayout } from '../geometry/cluster/layout.ts';
@@ -8,7 +10,7 @@ import { MARK_SIZE } from '../geometry/cluster/marks.ts';
 import type { Route } from '../geometry/cluster/routes.ts';
 import type { PictureSize } from '#ui/geometry/picture-size.ts';
 import { lineHeightOf, lineWidth, MIN_TEXT_SIZE, wrapText } from '../geometry/text.ts';
-import { type Box, boxesOverlap, insetBox, isInBox } from '#ui/geometry/plane.ts';
+import { type Box, boxCenter, boxesOverlap, insetBox, isInBox } from '#ui/geometry/plane.ts';
 import { endpointNames, messageName } from '../parts/message-text.ts';
 import type { DrawnMessage } from './routing.ts';
 
@@ -28,39 +30,83 @@ export interface LooseButtons {
   readonly bottom: number;
 }
 
+interface Placement {
+  readonly clientLines: readonly (readonly string[])[];
+  readonly hintBoxes: readonly Box[];
+  /** The clients' come before the messages'. */
+  readonly boxes: readonly Box[];
+}
+
+interface Obstacles {
+  readonly symbols: readonly Box[];
+  readonly lines: readonly Route[];
+  /** The working links without a message. */
+  readonly idleLinks: readonly Route[];
+}
+
 export const CLIENT_BUTTON = { padding: 9, symbol: { width: 58, height: 32 }, maxTextWidth: 170 } as const;
 /** In a lower picture, a client shows either its request or its result. */
 const MIN_HEIGHT_FOR_STATE = 520;
 const CLEARANCE = 12;
+const MIN_CLEARANCE = 4;
 const HINT_LINES = ['Scroll', 'for more'];
 
 export function placeLooseButtons(
   clients: readonly WaitingClient[],
   messages: readonly SceneMessage[],
-  { frame, shape }: ClusterLayout,
-  obstacles: { readonly symbols: readonly Box[]; readonly lines: readonly Route[] },
+  layout: ClusterLayout,
+  sides: Sides,
+  obstacles: Obstacles,
 ): LooseButtons {
-  function isFree(box: Box): boolean {
-    const area = insetBox(box, -CLEARANCE);
+  const { frame, shape } = layout;
+  const allLines = [...obstacles.lines, ...obstacles.idleLinks];
+  function isFree(box: Box, clearance = CLEARANCE, lines: readonly Route[] = allLines): boolean {
+    const area = insetBox(box, -clearance);
     return (
       !obstacles.symbols.some((symbol) => boxesOverlap(symbol, area)) &&
-      !obstacles.lines.some((line) => line.some((point) => isInBox(point, area)))
+      !lines.some((line) => line.some((point) => isInBox(point, area)))
     );
+  }
+  /** A client belongs on its server's side of a partition, even if it has to cover a link there. */
+  function preferencesOf({ target }: WaitingClient): readonly ((box: Box) => boolean)[] {
+    const isOnSide = sideTestFor(target, sides, layout);
+    if (!isOnSide) return [];
+    const isAllOnSide = ({ left, top, right, bottom }: Box): boolean =>
+      [left, right].every((x) => [top, bottom].every((y) => isOnSide({ x, y })));
+    return [
+      (box) => isAllOnSide(box) && isFree(box),
+      (box) => isOnSide(boxCenter(box)) && isFree(box, MIN_CLEARANCE),
+      (box) => isOnSide(boxCenter(box)) && isFree(box, MIN_CLEARANCE, obstacles.lines),
+    ];
   }
   const texts = messages.map((message) => [
     messageName(message),
     `${endpointNames(message).join('→')}${message.onBoard === 'delayed' ? ' (delayed)' : ''}`,
   ]);
   const sizes = texts.map(textSizeOf).map(({ width, height }) => ({ width: MARK_SIZE + width + CLEARANCE, height }));
-  const clientLines = clients.map((client) => linesOf(client, shape === 'grid' || frame.bottom < MIN_HEIGHT_FOR_STATE));
-  const allSizes = [...clientLines.map(clientButtonSize), ...sizes];
   const isBelow = ({ top }: Box): boolean => top > frame.bottom;
-  let boxes = findFreePlaces(allSizes, frame, isFree);
-  let hintBoxes: readonly Box[] = [];
-  if (shape !== 'grid' && boxes.some(isBelow)) {
-    const withHint = findFreePlaces([textSizeOf(HINT_LINES), ...allSizes], frame, isFree);
-    if (!isBelow(withHint[0]!)) [hintBoxes, boxes] = [withHint.slice(0, 1), withHint.slice(1)];
+  function place(clientLines: readonly (readonly string[])[]): Placement {
+    const requests = [
+      ...clients.map((client, i) => ({ ...clientButtonSize(clientLines[i]!), preferences: preferencesOf(client) })),
+      ...sizes,
+    ];
+    const boxes = findFreePlaces(requests, frame, isFree);
+    if (shape !== 'grid' && boxes.some(isBelow)) {
+      const withHint = findFreePlaces([textSizeOf(HINT_LINES), ...requests], frame, isFree);
+      if (!isBelow(withHint[0]!)) return { clientLines, hintBoxes: withHint.slice(0, 1), boxes: withHint.slice(1) };
+    }
+    return { clientLines, hintBoxes: [], boxes };
   }
+  const usual = place(
+    clients.map((client) => linesOf(client, shape === 'grid' || frame.bottom < MIN_HEIGHT_FOR_STATE)),
+  );
+  // If a side has no room for its client, the clients name their servers instead.
+  const isAnyMisplaced = clients.some(
+    ({ target }, i) => sideTestFor(target, sides, layout)?.(boxCenter(usual.boxes[i]!)) === false,
+  );
+  const { clientLines, hintBoxes, boxes } = isAnyMisplaced
+    ? place(clients.map(({ target }, i) => [...usual.clientLines[i]!, `at S${target}`]))
+    : usual;
   const hintLines = HINT_LINES.map((text) => ({ text, isBold: true }));
   return {
     clients: clients.map((waiting, i) => ({ waiting, lines: clientLines[i]!, box: boxes[i]! })),

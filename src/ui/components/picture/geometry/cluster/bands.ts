@@ -1,7 +1,7 @@
 /** Finds the bands (thick lines between groups of servers) that show a partition in the cluster picture. */
 import { greatest } from 'd3';
 import type { Point } from '#ui/geometry/plane.ts';
-import { bentBands, type PartitionBand, regroupSides, separatingBand } from '#ui/geometry/partition.ts';
+import { bentBands, isBehindBands, type PartitionBand, regroupSides, separatingBand } from '#ui/geometry/partition.ts';
 import type { ClusterLayout } from './layout.ts';
 
 const MAX_SIDES = 3;
@@ -13,14 +13,31 @@ const MIN_CLEARANCE_RADII = 1.4;
 const ROOMY_CLEARANCE_RADII = 1.9;
 
 /** Separates each side but the largest from the rest. Returns no bands at all if that is impossible for some side. */
-export function findPartitionBands(
+function findBandsBySide(
   sides: readonly (readonly number[])[],
   layout: ClusterLayout,
-): readonly PartitionBand[] {
+): readonly (readonly PartitionBand[])[] {
   if (layout.shape === 'grid' || sides.length > MAX_SIDES) return [];
   const largestSide = greatest(sides, ({ length }) => length);
   const bandsBySide = sides.filter((side) => side !== largestSide).map((side) => bandsAround(side, layout));
-  return bandsBySide.some(({ length }) => length === 0) ? [] : bandsBySide.flat();
+  return bandsBySide.some(({ length }) => length === 0) ? [] : bandsBySide;
+}
+
+export const findPartitionBands = (
+  sides: readonly (readonly number[])[],
+  layout: ClusterLayout,
+): readonly PartitionBand[] => findBandsBySide(sides, layout).flat();
+
+/** Returns a test of whether a point is on the server's side of every band, or null if there is no band or no such server. */
+export function sideTestFor(
+  server: number,
+  sides: readonly (readonly number[])[],
+  layout: ClusterLayout,
+): ((point: Point) => boolean) | null {
+  const bandsBySide = findBandsBySide(sides, layout);
+  const position = layout.positions[server - 1];
+  if (bandsBySide.length === 0 || !position) return null;
+  return (point) => bandsBySide.every((bands) => isBehindBands(point, bands) === isBehindBands(position, bands));
 }
 
 export function withSidesTogether(layout: ClusterLayout, sides: readonly (readonly number[])[]): ClusterLayout {

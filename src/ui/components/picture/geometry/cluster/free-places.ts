@@ -7,26 +7,36 @@ const GAP = 16;
 /** The distance between the places that are tried along an edge. */
 const STEP = 12;
 
+export interface PlaceRequest extends PictureSize {
+  /** Tests for better places than any free one, the best first. Such a place may be anywhere in the frame. */
+  readonly preferences?: readonly ((box: Box) => boolean)[];
+}
+
 /**
  * Each box goes in the first corner of the frame that is free, or else along its left or right edge. The boxes that
  * fit nowhere go in rows below the frame. The lower corners come first, because labels compete for the upper ones.
  */
 export function findFreePlaces(
-  sizes: readonly PictureSize[],
+  requests: readonly PlaceRequest[],
   frame: Box,
   isFree: (box: Box) => boolean,
 ): readonly Box[] {
   const boxes: Box[] = [];
   const taken: Box[] = [];
   let next = { x: frame.left, y: frame.bottom + GAP };
-  for (const { width, height } of sizes) {
+  for (const { width, height, preferences = [] } of requests) {
     const boxAt = (y: number, x: number): Box => ({ left: x, top: y, right: x + width, bottom: y + height });
     const highest = frame.top + GAP / 2;
     const lowest = frame.bottom - GAP / 2 - height;
     const tops = lowest < highest ? [] : [lowest, highest, ...range(highest + STEP, lowest, STEP)];
-    let box = cross(tops, [frame.left, frame.right - width], boxAt).find(
-      (candidate) => !taken.some((other) => boxesOverlap(other, candidate)) && isFree(candidate),
-    );
+    const edges = [frame.left, frame.right - width] as const;
+    const find = (lefts: readonly number[], accepts: (box: Box) => boolean): Box | undefined =>
+      cross(tops, lefts, boxAt).find(
+        (candidate) => !taken.some((other) => boxesOverlap(other, candidate)) && accepts(candidate),
+      );
+    let box: Box | undefined;
+    for (const accepts of preferences) box ??= find(edges, accepts) ?? find(range(...edges, STEP), accepts);
+    box ??= find(edges, isFree);
     if (box === undefined) {
       if (next.x > frame.left && next.x + width > frame.right)
         next = { x: frame.left, y: Math.max(...boxes.map(({ bottom }) => bottom)) + GAP };
