@@ -35,7 +35,7 @@ export const questions: readonly GlossaryEntry[] = [
   },
   {
     name: 'How does Raft differ from Paxos?',
-    aliases: ['advantages', 'easier to understand', 'better', 'Paxos performance'],
+    aliases: ['advantages', 'easier to understand', 'better', 'Paxos performance', 'other algorithms like Raft'],
     definition:
       'Raft and Multi-Paxos have the same fault tolerance and similar performance: a stable leader needs one round trip to a majority. Raft elects only a server that already has all committed entries, and allows no gaps in a log. In Multi-Paxos, any server can lead, and must first recover what it lacks.',
     section: '§3, §9.3, §10',

@@ -113,6 +113,13 @@ test.each([
   ['how does a client locate the leader', 'glossary/how-does-a-client-find-the-leader'],
   // The answer's title has another subject, but nothing else fits as well.
   ['can a follower answer a read', 'glossary/can-clients-read-from-followers'],
+  ['why is consensus hard?', 'page/essay'],
+  ['why do we need Raft?', 'page/essay'],
+  ['why is Raft necessary', 'page/essay'],
+  ['invent raft', 'page/essay'],
+  ['who invented Raft?', 'glossary/how-does-raft-work'],
+  ['why do we need terms?', 'glossary/why-does-raft-need-terms'],
+  ['consensus', 'glossary/consensus'],
 ])('“%s” has %s as its first result', (query, id) => expect(topResultIds(query, 1)).toEqual([id]));
 
 test.each(['leaderId', 'candidateId', 'prevLogIndex', 'prevLogTerm', 'lastLogIndex', 'lastIncludedTerm'])(
@@ -173,6 +180,9 @@ test('a step shows the passage that matches, even from under More', () => {
   expect(step!.id).toBe('lesson/safety-and-liveness/which-is-which');
   expect(excerptOf(step!, keywords)).toContain('deadlock');
 });
+
+test('a question about other algorithms leads to the lesson on Multi-Paxos', () =>
+  expect(find('are there other algorithms like Raft?').entries[0]!.footnote).toContain('Raft and Multi-Paxos'));
 
 test('quiz questions come after all other results', () => {
   const kinds = find('How many server failures can a six-server cluster tolerate?').entries.map(({ kind }) => kind);

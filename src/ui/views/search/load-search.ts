@@ -1,5 +1,7 @@
 /** Downloads the site's index, and adds what depends on the page: the available actions, and the open lesson. */
+import { ESSAY_PATH } from '#content/essay/path.ts';
 import type { RuleId } from '#raft/index.ts';
+import { HAS_STATIC_PAGES } from '#ui/components/page/SiteLink.tsx';
 import { actions, type State, useStore } from '#ui/store/index.ts';
 import { createSearch, type SearchFunction } from './results.ts';
 import { indexEntry } from './text-index.ts';
@@ -22,6 +24,7 @@ export async function loadSearch(searchableActions: readonly SearchableAction[])
     .map(({ id }) => `lesson/${lesson.lesson.id}/${id}`);
   const byId = new Map(siteIndex.map((entry) => [entry.id, entry]));
   for (const id of hiddenIds ?? []) byId.delete(id);
+  if (!HAS_STATIC_PAGES) byId.delete('page/essay');
   const siteEntries = [...byId.values()].map((entry): SearchEntry => {
     if (!entry.links) return { ...entry, open: () => open(entry) };
     // The result shows a glossary entry's whole text, so it opens a demonstration if there is one.
@@ -66,6 +69,7 @@ function open({ kind, id }: EntryText): void {
   else if (kind !== 'page') actions.setPage('help', id);
   else if (name === PLAYGROUND_PAGE) void openPlayground();
   else if (name === 'modelChecker') actions.openModelChecker();
+  else if (name === 'essay') window.location.assign(ESSAY_PATH);
   else if (name === 'editor') void actions.openStoryText();
   else actions.setPage(name as State['page'], part);
 }

@@ -4,7 +4,7 @@ import type { State } from '#ui/store/index.ts';
 import type { EntryText } from './types.ts';
 
 interface SearchablePage {
-  readonly page: State['page'] | 'editor';
+  readonly page: State['page'] | 'editor' | 'essay';
   readonly section?: string;
   readonly title: string;
   readonly aliases?: readonly string[];
@@ -20,6 +20,13 @@ const PAGES: readonly SearchablePage[] = [
     description: 'Watch a live cluster recover from failures, or build a scenario step by step.',
   },
   { page: 'learn', title: 'Learn', description: 'Take the core course, or browse the lessons and scenarios by topic.' },
+  {
+    page: 'essay',
+    title: 'Invent Raft',
+    aliases: ['Why is consensus hard?', 'Why do we need Raft?'],
+    parent: 'Learn',
+    description: 'Play a 20-minute essay: see how simpler designs go wrong, and find Raft’s six rules yourself.',
+  },
   {
     page: 'learn',
     section: 'real-bugs',

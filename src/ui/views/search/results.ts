@@ -48,7 +48,7 @@ const MIN_FRACTION_OF_BEST_SCORE = 0.08;
 /** Bounds the work for a pasted page of text. */
 const MAX_QUERY_LENGTH = 500;
 const SERVER_NAME = /\bS([1-9]|[1-4]\d|5[01])\b/i;
-const ASKS_FOR_EXPLANATION = /^(why|how (is|are|does)|when|what (if|happens))\b/i;
+const ASKS_FOR_EXPLANATION = /^(why|who|how (is|are|does)|when|what (if|happens))\b/i;
 const LOG_PUZZLES_PAGE_ID = 'page/logEditor';
 
 /** A query that equals one of these names lists the entry first. A step or a section has no name of its own. */
@@ -91,13 +91,18 @@ export function createSearch(entries: readonly SearchEntry[]): SearchFunction {
       return entries.filter(({ title }) => title.toLowerCase().startsWith(query.toLowerCase().replaceAll("'", '’')));
     const actionKeys = [query.replace(SERVER_NAME, ''), query.replace(SERVER_NAME, 'server')].map(keyOf);
     const isLiteral = ({ title }: SearchEntry) => Number(title.toLowerCase() === query.toLowerCase());
-    const named = names
-      .filter((name) => (name.entry.kind === 'action' ? actionKeys.includes(name.key) : name.key === key))
-      .map(({ entry }) => entry)
-      .toSorted((a, b) => isLiteral(b) - isLiteral(a));
+    const equalNames = names.filter((name) =>
+      name.entry.kind === 'action' ? actionKeys.includes(name.key) : name.key === key,
+    );
+    const answersQuery = (entry: SearchEntry): boolean =>
+      entry.kind === 'answer' ||
+      entry.kind === 'term' ||
+      (entry.kind === 'page' &&
+        equalNames.some((name) => name.entry === entry && ASKS_FOR_EXPLANATION.test(name.name)));
+    const named = equalNames.map(({ entry }) => entry).toSorted((a, b) => isLiteral(b) - isLiteral(a));
     // "Why randomize election timeouts?" has the keywords of a lesson's title, but the lesson's goal doesn't answer it.
     if (ASKS_FOR_EXPLANATION.test(query) && named.length > 0)
-      return named.filter((entry) => entry.kind === 'answer' || entry.kind === 'term' || isLiteral(entry));
+      return named.filter((entry) => answersQuery(entry) || isLiteral(entry));
     const links = [
       ...(isQuestionAboutLogs(query) ? [LOG_PUZZLES_PAGE_ID] : []),
       ...named.flatMap(({ links = [] }) => links),
