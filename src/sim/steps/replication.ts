@@ -1,4 +1,5 @@
 /** The steps that write, replicate and read. */
+import { configurationAt, membersIn, takesEffectAtApply } from '#raft/core/configuration.ts';
 import { replicationTargetsOf } from '#raft/core/replication-targets.ts';
 import { lastIndex } from '#raft/core/log.ts';
 import { activeRules } from '#raft/core/rules.ts';
@@ -62,6 +63,19 @@ function hasLostEntries(draft: StepDraft, leader: ServerId, follower: ServerId):
   return isFloor && theirs!.currentTerm <= own!.currentTerm && matchIndex > lastIndex(theirs!.log);
 }
 
+function outsiderProblem(world: World, leader: ServerId, outsider: ServerId): string {
+  const { options } = world;
+  const { log } = nodeOf(world, leader).server.persistent;
+  const problem = `S${outsider} is not in S${leader}’s configuration.`;
+  let wasMember = options.voters.includes(outsider);
+  for (let index = log.base.index; index < lastIndex(log) && !wasMember; index++)
+    wasMember = membersIn(configurationAt(log, index, options)).includes(outsider);
+  if (!wasMember) return problem;
+  return takesEffectAtApply(options)
+    ? `${problem} A removed server gets no more entries once the leader has applied its removal.`
+    : `${problem} In the simulator, a removed server gets no more entries, not even the one that removes it. Only a leader that removes itself has that entry.`;
+}
+
 export function replicate(draft: StepDraft, { from, to, upTo }: StepArgs<'replicate'>): void {
   const leader = runningTarget(draft, from);
   const role = leaderRoleOf(draft, leader);
@@ -69,7 +83,7 @@ export function replicate(draft: StepDraft, { from, to, upTo }: StepArgs<'replic
   requireRecipients(draft, leader, to);
   const targets = replicationTargetsOf(nodeOf(draft.world, leader).server, role, draft.world.options);
   const outsider = to.find((server) => !targets.includes(server));
-  if (outsider !== undefined) throw new StepFailure(`S${outsider} is not in S${leader}’s configuration.`);
+  if (outsider !== undefined) throw new StepFailure(outsiderProblem(draft.world, leader, outsider));
   const followers = to.length > 0 ? to : reachableFollowers(draft, leader);
   if (followers.length === 0) throw new StepFailure(`S${leader} can’t reach any follower.`);
   if (followers.every((follower) => hasLostEntries(draft, leader, follower)))

@@ -54,6 +54,7 @@ export const response = defineExpectation({
     joinFailures(
       Object.entries(expected).map(([name, value]) => {
         const lastOperation = operationsOf(world).findLast((operation) => operation.client === clientId(name));
+        if (value === 'OK' && lastOperation && isSuccessfulWrite(lastOperation)) return '';
         return describeMismatch(`Response to ${name}`, valueText(value), responseText(lastOperation));
       }),
     ),
@@ -88,6 +89,9 @@ export const waiting = defineExpectation({
 /** Returns all client operations in the order in which they were submitted. */
 const operationsOf = ({ clients: { finishedOperations, pendingOperations } }: World): SimOperation[] =>
   [...toArray(finishedOperations), ...pendingOperations].sort((a, b) => a.id - b.id);
+
+const isSuccessfulWrite = ({ readMode, outcome, remark }: SimOperation): boolean =>
+  readMode === null && outcome === 'done' && remark !== 'expired';
 
 const NO_RESPONSE: Readonly<Record<Exclude<OperationOutcome, 'done'>, string>> = {
   pending: 'no response (the client is still waiting)',

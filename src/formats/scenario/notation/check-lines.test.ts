@@ -322,3 +322,15 @@ describe('a check that means less than it seems to', () => {
     expect(caveatsOf(`${plainStory}check ${check}`)).toEqual([]);
   });
 });
+
+test.each([
+  ['write k=7\nreplicate\ncheck C1 gets 7', []],
+  ['write k=7\nreplicate\ndelete k\nreplicate', []],
+  ['write k=OK\nreplicate\nread k', []],
+  ['write k=7', ['still waiting']],
+  ['write k=7\nreplicate\nread k', ['got “7”']],
+])('after %j, “gets OK” has the problems %j', (lines, problems) =>
+  expect(problemsOf(`${LEADER}${lines}\ncheck C1 gets OK`)).toEqual(
+    problems.map((text) => expect.stringContaining(text)),
+  ),
+);

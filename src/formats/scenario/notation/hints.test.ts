@@ -40,3 +40,30 @@ test.each([
 ])('rejects the arrow in “%s”, and suggests a step', (line, advice) =>
   expect(problemsOf(`servers: n1 n2 n3\n${line}`)).toEqual([expect.stringContaining(advice)]),
 );
+
+const NEW_LEADER = 'start A as leader in term 1\nwrite k=7\nreplicate\ncrash A\nelect B\n';
+
+test.each([
+  ['', 'read k at C using follower'],
+  ['options: reads follower', 'read k at C'],
+])('a follower read that another server serves passes with a hint: %j, “%s”', (options, read) => {
+  const story = `servers: A B C\n${options}\n${NEW_LEADER}${read}\ncheck read returns 7`;
+  expect(problemsOf(story)).toEqual([]);
+  expect(hintsOf(story)).toEqual([expect.stringMatching(/^8: C rejected this read, and B served it\..*“heartbeat B”/)]);
+});
+
+test.each(['heartbeat B\nread k at C using follower', 'read k using follower', 'read k at C using readIndex'])(
+  '%j gets no hint about its server',
+  (lines) => {
+    const story = `servers: A B C\n${NEW_LEADER}${lines}\ncheck read returns 7`;
+    expect([...problemsOf(story), ...hintsOf(story)]).toEqual([]);
+  },
+);
+
+test.each([
+  ['remove C\nreplicate to C', /C is not in A’s.*gets no more entries.*Only a leader that removes itself/],
+  ['add D\nreplicate\nreplicate\nremove D\nreplicate to D', /gets no more entries/],
+  ['elect B with C\nreplicate to C\nadd D\nreplicate from A to D', /D is not in A’s configuration\.$/],
+])('the error for %j explains a removal only if there was one', (lines, problem) =>
+  expect(problemsOf(`servers: A B C\nstart A as leader in term 1\n${lines}`)).toEqual([expect.stringMatching(problem)]),
+);

@@ -12,6 +12,7 @@ import type { TextProblem } from '../file/problem.ts';
 import type { Scenario } from '../types.ts';
 import { isNotation } from './detect.ts';
 import { findDoubts } from './open-doubts.ts';
+import { findReadHints } from './read-hints.ts';
 import { locateFailure } from './read.ts';
 
 export const PAIR_NEEDS_RULE = 'draws a story without a rule and with it, but this story turns no rule off.';
@@ -23,7 +24,9 @@ export function findHints(
   endings: readonly { readonly history: History }[],
 ): readonly TextProblem[] {
   if (!isNotation(text)) return [];
-  const byEnding = endingsOf(scenario).map((ending, i) => findMessageHints(ending, endings[i]!.history));
+  const byEnding = endingsOf(scenario).map((ending, i) =>
+    [findMessageHints, findReadHints].flatMap((find) => find(ending, endings[i]!.history)),
+  );
   // A shared step is as intended if any ending uses the delayed message.
   const isInEveryEnding = ({ step }: LocatableFailure): boolean =>
     byEnding.every((hints) => hints.some((other) => other.step === step));
