@@ -74,7 +74,7 @@ export function entryPaint(state: EntryState, { fill, line }: TermColors): Paint
   };
 }
 
-const TAG_PADDING = 5;
+export const TAG_PADDING = 5;
 
 export function tagGlyph(text: string, maxWidth = Infinity): Block {
   const label = paragraph(text, maxWidth - 2 * TAG_PADDING, BOLD, 'middle');

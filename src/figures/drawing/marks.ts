@@ -1,7 +1,7 @@
 /** The blocks of one mark, and the room that they need on their lifeline. */
 import type { ServerLook } from '../still/types.ts';
 import type { Mark, Row } from '../story/types.ts';
-import { tagGlyph, type TermColors } from './glyphs.ts';
+import { TAG_PADDING, type TermColors } from './glyphs.ts';
 import { cellHeightOf, logBlock, type LogStyle, lossBlock } from './log-end.ts';
 import { at, type Block, EMPTY_BLOCK } from './shapes.ts';
 import { roleRadius, serverShapes } from './still/server.ts';
@@ -63,7 +63,7 @@ export function sizeMarks({ marks, subject }: Row, style: LogStyle): readonly Si
     const textWidths = [
       loss.width,
       ...notes.map((text, i) => compactWidth(i < notes.length - 1 ? `${text},` : text, noteWidth)),
-      ...mark.tags.map(([, text]) => tagGlyph(text, compactWidth(text, tagWidth, BOLD) + 10).width),
+      ...mark.tags.map(([, text]) => compactWidth(text, tagWidth, BOLD) + 2 * TAG_PADDING),
     ];
     const isRinged = conflictIndex !== undefined && !mark.log?.cells.some(({ index }) => index === conflictIndex);
     return {

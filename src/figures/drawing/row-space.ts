@@ -37,10 +37,13 @@ export function createRowSpace(columns: Columns, { row, channels, sides }: Measu
   /** `crosses` says which lifelines and zigzags the label may interrupt. */
   function isFree({ block, x, y }: Place, crosses: (lineX: number) => boolean): boolean {
     const box = boxAt(x, y, block);
+    const padded = grow(box, 1.5, 0);
+    const isInTheWay = (other: Box): boolean => overlap(padded, other);
     return (
       box.left >= -0.01 &&
       box.right <= columns.width + 0.01 &&
-      ![...occupied, ...lanes].some((other) => overlap(grow(box, 1.5, 0), other)) &&
+      !occupied.some(isInTheWay) &&
+      !lanes.some(isInTheWay) &&
       lineXs.every((lineX) => crosses(lineX) || lineX < box.left - LIFELINE_REACH || lineX > box.right + LIFELINE_REACH)
     );
   }

@@ -348,7 +348,7 @@ function annotate(
     .concat(2 * textReach);
   const isOwnLine = (lineX: number): boolean => lineX === x || !columns.xs.includes(lineX);
   function putUnder(blockOf: (width: number) => Block): void {
-    const blocks = widths.map(blockOf);
+    const blocks = [...new Set(widths)].map(blockOf);
     const left = (block: Block): number => Math.max(0, Math.min(x - block.width / 2, columns.width - block.width));
     const bottom = space.extent().bottom + 2;
     for (let y = box.bottom + 2; y < bottom + 1; y++) {

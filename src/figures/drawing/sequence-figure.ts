@@ -118,15 +118,17 @@ function drawPart(
   marginX: number | null,
 ): SequenceBody {
   const { width } = names;
-  const rowsBefore = (section: number): number => sequence.rows.filter((row) => row.section < section).length;
+  const rowsBefore = (section: number): number => sequence.rows.findLastIndex((row) => row.section < section) + 1;
   const rowCount = rowsBefore(end);
+  // From this row on, the names at the end are near enough.
+  const firstRowNearEnd =
+    plan.rows.findLastIndex((_, i) => heightOfRows(plan.rows.slice(i, rowCount)) > NAMES_INTERVAL / 2) + 1;
   let namesY = 0;
   function footerOf(section: number, y: number): Block {
     const isLast = section === end - 1;
     const repeatsNames = isLast
       ? y > NAMES_INTERVAL
-      : y - namesY > NAMES_INTERVAL &&
-        heightOfRows(plan.rows.slice(rowsBefore(section + 1), rowCount)) > NAMES_INTERVAL / 2;
+      : y - namesY > NAMES_INTERVAL && rowsBefore(section + 1) < firstRowNearEnd;
     if (repeatsNames) namesY = y;
     const caption = marginX === null ? captions[section]! : EMPTY_BLOCK;
     const padded = {

@@ -1,5 +1,6 @@
 /** Lines and paragraphs of text as blocks. */
 import type { ColorToken } from '#design/colors.ts';
+import { createDrawingCache } from '#design/drawing-cache.ts';
 import { breakLines } from '#design/line-breaks.ts';
 import { textWidth } from './font-metrics.ts';
 import { type Alignment, type Block, EMPTY_BLOCK, round, stack, type TextShape } from './shapes.ts';
@@ -48,10 +49,9 @@ export function paragraph(
   alignment: Alignment = 'start',
 ): Block {
   const { size = TEXT_SIZE, isBold = false } = style;
-  const lines = breakLines(
-    onOneLine(text).replaceAll(UNBROKEN_SPACE, NO_BREAK_SPACE),
-    (line) => textWidth(line, size, isBold) <= maxWidth + 0.01,
-  );
+  const fits = (line: string): boolean => textWidth(line, size, isBold) <= maxWidth + 0.01;
+  const whole = onOneLine(text);
+  const lines = fits(whole) ? [whole] : breakLines(whole.replaceAll(UNBROKEN_SPACE, NO_BREAK_SPACE), fits);
   return stack(
     lines.map((line) => textLine(line.replaceAll(NO_BREAK_SPACE, ' '), style)),
     0,
@@ -59,13 +59,17 @@ export function paragraph(
   );
 }
 
+/** A sequence figure measures each text once for every style that it tries. */
+const cachedWidth = createDrawingCache<number>(10_000);
+
 /** The narrowest width at which the text takes few lines and breaks no word. */
-export function compactWidth(text: string, preferredWidth: number, { isBold = false }: TextStyle = {}): number {
-  const longestWord = Math.max(
-    ...text
-      .replaceAll(UNBROKEN_SPACE, NO_BREAK_SPACE)
-      .split(' ')
-      .map((word) => textWidth(word, TEXT_SIZE, isBold)),
-  );
-  return paragraph(text, Math.max(longestWord, preferredWidth), { isBold }).width;
-}
+export const compactWidth = (text: string, preferredWidth: number, { isBold = false }: TextStyle = {}): number =>
+  cachedWidth(`${preferredWidth} ${isBold} ${text}`, () => {
+    const longestWord = Math.max(
+      ...text
+        .replaceAll(UNBROKEN_SPACE, NO_BREAK_SPACE)
+        .split(' ')
+        .map((word) => textWidth(word, TEXT_SIZE, isBold)),
+    );
+    return paragraph(text, Math.max(longestWord, preferredWidth), { isBold }).width;
+  });

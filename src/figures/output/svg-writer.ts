@@ -1,6 +1,7 @@
 /** Writes shapes as SVG. Their text is outlines, because only browsers use the fonts that an SVG embeds. */
 import { type Font, parse } from 'opentype.js';
 import type { Theme } from '#design/colors.ts';
+import { createDrawingCache } from '#design/drawing-cache.ts';
 import { paletteOf } from '#design/palette.ts';
 import type { FigureChoice } from '../drawing/figure.ts';
 import { SQUARE_CHARACTER, textWidth } from '../drawing/font-metrics.ts';
@@ -35,6 +36,7 @@ export function createSvgWriter({ theme, source, fonts }: SvgOptions): SvgWriter
   const bold = parse(fonts.bold);
   const glyphPaths = new Map<string, string>();
   const idsByMarkup = new Map<string, string>();
+  const cachedText = createDrawingCache<string>();
 
   function outlines({ x, y, text, size, isBold, color }: TextShape, font: Font): string {
     let position = 0;
@@ -79,7 +81,7 @@ export function createSvgWriter({ theme, source, fonts }: SvgOptions): SvgWriter
   }
 
   function write(shape: Shape): string {
-    if (shape.kind === 'text') return writeText(shape);
+    if (shape.kind === 'text') return cachedText(JSON.stringify(shape), () => writeText(shape));
     if (shape.kind === 'group') {
       const contents = shape.shapes.map(write).join('');
       return contents === '' || (shape.x === 0 && shape.y === 0)

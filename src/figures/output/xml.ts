@@ -26,6 +26,7 @@ export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
 /** `contents` is markup. The attributes are never users' text, and undefined ones are left out. */
 export function element(name: string, attributes: Attributes, contents = ''): string {
-  const list = Object.entries(attributes).map(([key, value]) => (value === undefined ? '' : ` ${key}="${value}"`));
-  return `<${name}${list.join('')}${contents === '' ? '/>' : `>${contents}</${name}>`}`;
+  let list = '';
+  for (const key in attributes) if (attributes[key] !== undefined) list += ` ${key}="${attributes[key]}"`;
+  return `<${name}${list}${contents === '' ? '/>' : `>${contents}</${name}>`}`;
 }
