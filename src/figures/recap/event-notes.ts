@@ -20,6 +20,10 @@ export function forgettingText(event: SimEvent): string {
   return term === null ? (vote === null ? '' : 'forgets its vote') : `forgets term ${term}`;
 }
 
+/** Names the speed that the event gives its server's clock, or returns ''. */
+export const clockSpeedText = ({ command, rejection }: SimEvent): string =>
+  command?.name === 'drift' && rejection === null ? `clock at ${command.args.rate}%` : '';
+
 /** A section has one note for all of these, or none. */
 const SUMMED_UP: ReadonlySet<EventOutcome['what']> = new Set([
   'appendsCommand',

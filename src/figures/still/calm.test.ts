@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readServers } from '../testing/drawn-still.ts';
+import { readServers, wordsIn } from '../testing/drawn-still.ts';
 import { drawAlone, lastStillOf } from '../testing/stills.ts';
 import { describeStill } from './description.ts';
 
@@ -57,3 +57,15 @@ test('a rejection is drawn if nothing more important has happened', () =>
 
 test('the description keeps the notes that are not drawn', () =>
   expect(describeStill(lastStillOf(...OLD_ENTRY, 'crash A'))).toContain('can’t advance commitIndex'));
+
+test.each([
+  ['before', ['ask S3 and S4 to vote for S5', 'elect S2 with S3 and S4']],
+  ['after', ['time out S5', 'delay from S5 to S3', 'elect S2 with S3 and S4', 'deliver delayed from S5 to S3']],
+])('a denial %s a vote doesn’t hide it, however little room there is', (_, steps) => {
+  const still = lastStillOf('servers: 5', 'elect S1', 'write x=1', 'replicate to S2 S3 S4: One.', 'crash S1', ...steps);
+  for (const width of [1000, 340]) {
+    const words = wordsIn(drawAlone(still, width, 280).shapes);
+    expect(words).toContain('votes for S2');
+    expect(words).toContain('denies');
+  }
+});

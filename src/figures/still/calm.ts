@@ -26,6 +26,9 @@ function isNeeded(source: Note, main: Note | undefined, { notes, tally, state, b
     case undefined:
     case 'client':
       return true;
+    // A rejection by itself would suggest that the server gave no vote.
+    case 'vote':
+      return main?.tone === 'rejection';
     // The count labels the arrow of nextIndex, and explains why the log has changed.
     case 'rejection':
       return backtracking !== undefined || notes.slice(notes.indexOf(source)).some(({ topic }) => topic === 'log');
@@ -38,10 +41,12 @@ function isNeeded(source: Note, main: Note | undefined, { notes, tally, state, b
 }
 
 /** Returns one note on what the server did, with those that the picture needs. A tally is always drawn too, and so is a
- * rejection among these, if necessary below the picture. */
+ * rejection among these and the vote beside it, if necessary below the picture. */
 export function calmNotesOf(row: RowNotes): readonly Note[] {
   const main = mainNoteOf(row);
+  const mustBeDrawn = ({ tone, topic }: Note): boolean =>
+    tone === 'rejection' || topic === 'rejection' || (topic === 'vote' && main?.tone === 'rejection');
   return row.notes
     .filter((each) => each === main || isNeeded(each, main, row))
-    .map((each) => (each.tone === 'rejection' || each.topic === 'rejection' ? { ...each, isEssential: true } : each));
+    .map((each) => (mustBeDrawn(each) ? { ...each, isEssential: true } : each));
 }

@@ -15,7 +15,7 @@ import { messageTerm } from '#sim/network/message-kind.ts';
 import { readKey, stateMachineAt } from '#sim/state/state-machine.ts';
 import { CLIENT, EventMark, type SimEvent } from '#sim/state/types.ts';
 import { shortServerSet } from '#sim/util/english.ts';
-import { COMMAND_NOTES, forgettingText } from '../recap/event-notes.ts';
+import { clockSpeedText, COMMAND_NOTES, forgettingText } from '../recap/event-notes.ts';
 import { openTally } from '../recap/tally.ts';
 import { tallyNote } from '../still/notes.ts';
 import { distinctEntryName, isCommittedBy, sameLog } from './cells.ts';
@@ -37,6 +37,7 @@ export function essentialNotes(
   const lostText = lossesIn(replay, [event])[0]?.name;
   const notes: readonly Annotation[] = [
     ['action', COMMAND_NOTES[commandName] ?? ''],
+    ['action', clockSpeedText(event)],
     ['forgetting', forgettingText(event)],
     ...outcomes.map((outcome): Annotation => [
       outcome.what === 'skipsCommand' ? 'skip' : 'action',

@@ -6,7 +6,7 @@ import type { Party } from '../still/types.ts';
 import type { DraftMark, DraftRound, DraftRow } from './draft-rows.ts';
 import { linksText } from './network.ts';
 import type { RowSource } from './sheet.ts';
-import type { LinkChange, Remark } from './types.ts';
+import type { Band, LinkChange, Remark } from './types.ts';
 
 /** Two elections that fail are a split vote, which is worth seeing. */
 const MIN_MERGED_ELECTIONS = 3;
@@ -122,22 +122,28 @@ const isFailedElection = ({ round, subject, marks }: DraftRow): boolean =>
 /** The last election stays as it is, to show why they fail. */
 function mergeElections(run: readonly DraftRow[]): readonly DraftRow[] {
   const end = run.findLastIndex(({ round }) => round!.soloNote !== '');
-  const timeoutCount = run.slice(0, end).filter(({ round }) => round!.soloNote !== '').length;
-  return end < 0 || timeoutCount < MIN_MERGED_ELECTIONS
+  const candidates = run
+    .slice(0, end)
+    .flatMap(({ round, subject }) => (round!.soloNote === '' ? [] : (subject as Band).hub));
+  return end < 0 || candidates.length < MIN_MERGED_ELECTIONS
     ? run
-    : [...mergedRows(run.slice(0, end), timeoutCount), ...run.slice(end)];
+    : [...mergedRows(run.slice(0, end), candidates), ...run.slice(end)];
 }
 
-/** The servers may be on different sides of a partition, so no band joins them. */
-function mergedRows(group: readonly DraftRow[], timeoutCount: number): readonly DraftRow[] {
+/** The servers may be on different sides of a partition, so no band joins them. Each timeout has one of `candidates`. */
+function mergedRows(group: readonly DraftRow[], candidates: readonly Party[]): readonly DraftRow[] {
   const marks = new Map<number, DraftMark>(
     group.flatMap((row) => Array.from(row.marks, ([party, mark]) => [party, { ...mark, notes: [], tags: new Map() }])),
   );
   const { lastEvent, endTime } = group.reduce((a, b) => (a.lastEvent > b.lastEvent ? a : b));
-  const round: DraftRound = { topic: 'votes', soloNote: `times out ${timeoutCount} times`, messages: [] };
+  const round: DraftRound = { topic: 'votes', soloNote: '', messages: [] };
   const row: DraftRow = { ...group[0]!, lastEvent, endTime, subject: null, round, marks };
-  const remark: Remark = { kind: 'remark', text: `${timeoutCount} timeouts, no winner yet` };
-  return marks.size === 1 ? [row] : [{ ...row, subject: remark, marks: new Map() }, row];
+  if (new Set(candidates).size === 1) {
+    marks.get(candidates[0]!)!.notes.push(['action', `times out ${candidates.length} times`]);
+    return [row];
+  }
+  const remark: Remark = { kind: 'remark', text: `${candidates.length} timeouts, no winner yet` };
+  return [{ ...row, subject: remark, marks: new Map() }, row];
 }
 
 function withPauses(rows: readonly DraftRow[]): readonly DraftRow[] {

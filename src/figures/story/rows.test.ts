@@ -136,7 +136,7 @@ test.each([
     ['cut between S1 and S2', 'cut from S4 to S3', 'cut between S1 and S5: Cut.', 'heal'],
     ['3 links cut: S1–S2, S1–S5, S4 to S3.', '3 links healed: S1–S2, S1–S5, S4 to S3.'],
   ],
-  [['set the clock speed of S2 to 50%'], ['S2’s clock runs at 50%.']],
+  [['set the clock speed of S2 to 50%'], ['S2: clock at 50%.']],
   [['run for 20 ms'], ['in the next 20 ms.']],
   [['time out S1', 'time out S2', 'time out S3'], [1, 2, 3].map((id) => `S${id}: times out, candidate in term 1.`)],
   [
@@ -220,4 +220,18 @@ test('a panel has the links that are still cut, and a violation is in the sectio
     'S1 and S3 were both elected leader in term 1.',
     undefined,
   ]);
+});
+
+test('the repeated timeouts of one server are a note at that server, even if others deny it', () => {
+  const text = rowTextsOf(
+    'servers: 3',
+    'rule off: deniedVoteResetsTimer',
+    'elect S1',
+    'replicate to S2',
+    'crash S1',
+    'set the clock speed of S3 to 250%',
+    'run for 800 ms',
+  ).join(' ');
+  expect(text).toMatch(/S3: times out \d+ times/);
+  expect(text).not.toMatch(/no winner yet|S2: times out/);
 });

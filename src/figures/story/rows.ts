@@ -16,7 +16,7 @@ import { networkChanges } from './network.ts';
 import { HEALTHY_NETWORK, type PlayedEvent, type Replay } from './replay.ts';
 import { type Change, isNews, type RowSource, Sheet } from './sheet.ts';
 import { withStateRows } from './state-rows.ts';
-import { type Annotation, nameOfParty, type Remark, type Row, type Sequence } from './types.ts';
+import type { Annotation, Remark, Row, Sequence } from './types.ts';
 import { noteUnsavedEntries, tagStartingLeases } from './world-annotations.ts';
 
 interface Collection extends RowSource {
@@ -151,10 +151,6 @@ function drawLocalEvent({ sheet, arrows, bands, replay }: Collection, change: Ch
 }
 
 function commandRemark({ command }: SimEvent, { serverNames, end }: Replay): Remark {
-  if (command!.name === 'drift') {
-    const { server, rate } = command!.args;
-    return { kind: 'remark', text: `${nameOfParty(Number(server), serverNames)}’s clock runs at ${rate}%` };
-  }
   // The figure's heading names the rule.
   const isOnlyRule = command!.name === 'setRule' && rulesEverDisabled(end.run, end.nextCommandIndex).length === 1;
   return {

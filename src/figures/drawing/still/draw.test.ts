@@ -254,6 +254,45 @@ describe('a lost entry', () => {
     expect(readServers(parts)[1]!.entries).toEqual([]);
   });
 
+  test('stays in its note with the others, if only some of them fit at their indexes', () => {
+    const still = lastStillOf(
+      ...STORED,
+      'isolate S1',
+      'write y=1',
+      'write y=2',
+      'elect S2',
+      'write y=3: Rivals.',
+      'heal',
+      'replicate',
+    );
+    expect(partsNamed(drawAlone({ ...still, indexes: [1, 2, 3] }).shapes, 'lost')).toHaveLength(2);
+    const { shapes } = drawAlone({ ...still, indexes: [1, 2] });
+    expect(partsNamed(shapes, 'lost')).toEqual([]);
+    expect(wordsOfPart(shapes, 'notes:1')).toMatch(/1 y=1 1 y=2 loses/);
+  });
+
+  test.each([1, 3])('is below its own index if the notes are below the row, after %i entries', (count) => {
+    const writes = (length: number): readonly string[] => Array.from({ length }, () => 'write x=1');
+    const still = lastStillOf(
+      ...LED,
+      ...writes(count),
+      'replicate',
+      'isolate S1',
+      'write y=1',
+      'elect S2',
+      ...writes(4 - count),
+      'replicate: Rivals.',
+      'heal',
+      'replicate',
+    );
+    const { shapes } = drawAlone(still, 320, 300);
+    const { box } = partsNamed(shapes, `entry:1:${count + 1}`)[0]!.selects!;
+    const lost = textsIn(partsNamed(shapes, 'notes:1')).find(({ text }) => text === 'y=1')!;
+    expect([lost.left > box.left, lost.right < box.right, lost.bottom > box.bottom]).toEqual([true, true, true]);
+    expect(wordsOfPart(shapes, 'notes:1')).toContain('loses y=1');
+    expect(illegibleTextsIn({ shapes, width: 320, height: 300 })).toEqual([]);
+  });
+
   test('stays in its note if the box is narrow', () => {
     const { shapes } = drawFigure({ kind: 'panels', story: storyOfLines(...OVERWRITTEN) });
     const parts = stillsIn(shapes).at(-1)!;

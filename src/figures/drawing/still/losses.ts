@@ -6,6 +6,7 @@ import { at, boxAt, rectangle, type Shape } from '../shapes.ts';
 import { drawEntry, type EntryStyle, leastEntryWidth, type Size, textColorOf, TWO_LINE_HEIGHT } from './entry.ts';
 import type { StillLayout } from './layout.ts';
 import type { LogColumn } from './log-columns.ts';
+import { NOTE_LINE_HEIGHT } from './notes.ts';
 
 const MIN_SHARED_WIDTH = 64;
 const ARROW_LENGTH = 6;
@@ -20,6 +21,9 @@ export interface PlacedLoss {
 
 export const isLossNote = ({ entries = [] }: Note): boolean => entries[0]?.look === 'deleted';
 
+const lostEntriesOf = ({ notes }: StillRow): readonly StillEntry[] =>
+  notes.filter(isLossNote).flatMap(({ entries }) => entries!);
+
 const insetIn = (height: number): number => Math.min(5, Math.max(1.5, (height - TWO_LINE_HEIGHT) / 2));
 
 /** The height of a lost entry inside its successor. */
@@ -31,7 +35,7 @@ export function placeLosses(
   columns: readonly LogColumn[],
   { cellHeight, terms }: StillLayout,
 ): ReadonlyMap<Index, PlacedLoss> {
-  const lost = row.notes.filter(isLossNote).flatMap(({ entries }) => entries!);
+  const lost = lostEntriesOf(row);
   const widthOf = ({ term, texts }: StillEntry, height: number): number =>
     leastEntryWidth(term, texts[0] ?? '', height, terms);
   const placed = lost.flatMap((entry): PlacedLoss | [] => {
@@ -62,4 +66,30 @@ export function lossShapes({ entry, successor, indent }: PlacedLoss, size: Size,
     at(left, top, drawEntry(entry, inner, style)),
     arrowhead(indent + 2, size.height / 2, 1, color, ARROW_LENGTH),
   ];
+}
+
+/** An entry below a row overlaps it by this much, so that it can't be taken for part of the next row. */
+const ROW_OVERLAP = 4;
+
+export interface HangingLosses {
+  /** From the left of the row's notes. */
+  readonly left: number;
+  readonly right: number;
+  readonly shapes: readonly Shape[];
+}
+
+/** Draws the lost entries in the line of notes below their row, each at its index. Returns null unless all of them fit. */
+export function hangLosses(row: StillRow, columns: readonly LogColumn[], layout: StillLayout): HangingLosses | null {
+  const lost = lostEntriesOf(row);
+  const height = NOTE_LINE_HEIGHT + 1;
+  const top = -Math.max(1, Math.min(ROW_OVERLAP, (layout.cellHeight - TWO_LINE_HEIGHT) / 2));
+  const placed = columns.flatMap(({ first, isFolded, left, width }): HangingLosses | [] => {
+    const entry = lost.find(({ index }) => index === first);
+    if (!entry || isFolded) return [];
+    const box = boxAt(layout.logsLeft + left - layout.notes.left, top, { width, height });
+    const drawn = drawEntry(entry, { width, height }, layout);
+    return { ...box, shapes: [rectangle(box, 3, { fill: 'surface' }), at(box.left, top, drawn)] };
+  });
+  if (placed.length === 0 || placed.length < lost.length) return null;
+  return { left: placed[0]!.left, right: placed.at(-1)!.right, shapes: placed.flatMap(({ shapes }) => shapes) };
 }

@@ -5,15 +5,16 @@ import { calmNotesOf } from '../../still/calm.ts';
 import { essentialNote, linkNotes, note, partitionRemark } from '../../still/notes.ts';
 import { hasAdjacentSides } from '../../still/sides.ts';
 import type { Note, NoteTone, Still, StillRow } from '../../still/types.ts';
-import { EMPTY_BLOCK } from '../shapes.ts';
+import { at, EMPTY_BLOCK } from '../shapes.ts';
 import { TEXT_SIZE } from '../text.ts';
 import { PANEL_CELL_HEIGHT } from './heights.ts';
 import type { StillLayout } from './layout.ts';
 import type { LogColumn } from './log-columns.ts';
-import { isLossNote, placeLosses } from './losses.ts';
-import { fitNotes, type FittedNotes } from './notes.ts';
+import { type HangingLosses, hangLosses, isLossNote, placeLosses } from './losses.ts';
+import { fitNotes, type FittedNotes, NOTE_LINE_HEIGHT } from './notes.ts';
 
 const LARGE_TEXT_SIZE = 15;
+const LOSS_GAP = 6;
 
 /** Says what the layout has no column for. */
 function substituteNotes(
@@ -36,6 +37,25 @@ function substituteNotes(
   ];
 }
 
+/** Moves a row's notes after its lost entries, or else before them. If that would cost a note, they stay `plain`. */
+function besideLosses(row: StillRow, plain: FittedNotes, losses: HangingLosses, layout: StillLayout): FittedNotes {
+  const { width, height } = layout.notes;
+  for (const [left, right] of [
+    [losses.right + LOSS_GAP, width],
+    [0, losses.left - LOSS_GAP],
+  ] as const) {
+    const fitted = fitNotes(row, { width: right - left, height }, layout);
+    if (fitted.omitted.length > plain.omitted.length) continue;
+    const block = {
+      width: Math.max(losses.right, left + fitted.block.width),
+      height: Math.max(NOTE_LINE_HEIGHT, fitted.block.height),
+      shapes: [...losses.shapes, at(left, 0, fitted.block)],
+    };
+    return { ...fitted, block };
+  }
+  return plain;
+}
+
 export function placeNotes(
   still: Still,
   layout: StillLayout,
@@ -50,8 +70,11 @@ export function placeNotes(
     hidesCommands && (source.topic === 'log' || (source.topic === 'commit' && source.tone === 'success'))
       ? { ...source, texts: source.texts.slice(-1) }
       : source;
+  // In a note below the row, a lost entry would seem to have the index of the column above it.
   const withoutPlacedEntries = (source: Note, row: StillRow): Note =>
-    isLossNote(source) && placeLosses(row, columns, layout).size > 0 ? { ...source, entries: [] } : source;
+    isLossNote(source) && (room.isBelowRow || placeLosses(row, columns, layout).size > 0)
+      ? { ...source, entries: [] }
+      : source;
   const rows = still.rows.map((row) => ({
     ...row,
     notes: [
@@ -75,7 +98,11 @@ export function placeNotes(
     );
   const large =
     cellHeight > PANEL_CELL_HEIGHT && !room.isBelowRow && room.width > 150 ? fitAt(LARGE_TEXT_SIZE, 6) : null;
-  const fitted = large?.every(({ shortened }) => shortened.length === 0) ? large : fitAt(TEXT_SIZE, 0);
+  const plain = large?.every(({ shortened }) => shortened.length === 0) ? large : fitAt(TEXT_SIZE, 0);
+  const fitted = still.rows.map((row, i) => {
+    const losses = room.isBelowRow && placeLosses(row, columns, layout).size === 0 && hangLosses(row, columns, layout);
+    return losses ? besideLosses(rows[i]!, plain[i]!, losses, layout) : plain[i]!;
+  });
 
   const overflow = new Map<string, { readonly tone: NoteTone; readonly names: string[] }>();
   fitted.forEach(({ omitted }, i) => {

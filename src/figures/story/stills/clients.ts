@@ -17,17 +17,21 @@ function operationText({ command, outcome, result, remark, retries }: SimOperati
   return `${request} → ${!hasValue ? 'OK' : remark === 'noValue' ? 'no value' : dataText(result)}`;
 }
 
+/** The events of the operations that the sequence figure shows. */
+export function shownOperationEvents({ replay, sequence }: Telling): readonly SimEvent[] {
+  const shownIds = new Set(sequence.rows.flatMap(({ operation }) => operation?.id ?? []));
+  return replay.events.flatMap(({ event }) => (event.operation && shownIds.has(event.operation.id) ? event : []));
+}
+
 /** Each client's last operations before the event `end`. Those that have changed since `start` stand out. */
 export function clientRowsOf(
   { replay, sequence, conflict }: Telling,
+  operationEvents: readonly SimEvent[],
   start: EventId,
   end: EventId,
   isViolation: boolean,
 ): readonly ClientRow[] {
-  const shownIds = new Set(sequence.rows.flatMap(({ operation }) => operation?.id ?? []));
-  const latest = new Map<number, SimEvent>();
-  for (const { event } of shownIds.size > 0 ? replay.events.slice(0, end) : [])
-    if (event.operation && shownIds.has(event.operation.id)) latest.set(event.operation.id, event);
+  const latest = new Map(operationEvents.filter(({ id }) => id < end).map((event) => [event.operation!.id, event]));
   const isWrong = ({ operation }: SimEvent): boolean => isViolation && conflict!.operationIds.includes(operation!.id);
   return sequence.parties
     .filter((party) => party < 0)

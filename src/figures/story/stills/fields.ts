@@ -1,6 +1,9 @@
 /** Chooses the columns of text that a story's stills need. */
 import { dataText } from '#narration/core/names.ts';
+import type { Server } from '#raft/core/types.ts';
+import { newestLeader } from '#sim/analysis/configuration.ts';
 import { leaseEndOf } from '#sim/engine/lease.ts';
+import { allLeaders } from '#sim/state/ghost.ts';
 import { persistentStateOf, type SimNode } from '#sim/state/node.ts';
 import { readKey } from '#sim/state/state-machine.ts';
 import { EventMark } from '#sim/state/types.ts';
@@ -13,6 +16,8 @@ import type { Telling } from '../telling.ts';
 export interface StoryField extends StillField {
   /** Returns '' if the server has no value. */
   textOf(node: SimNode, world: World): string;
+  /** Whether the column now has another leader's values, which don't continue the earlier ones. */
+  changesOwner?(earlier: World, later: World): boolean;
   /** Set if a new value is no news. */
   readonly changesByItself?: true;
   /** Set for a key of the state machine. */
@@ -38,15 +43,24 @@ const LAST_APPLIED_FIELD: StoryField = {
   textOf: ({ status, server }) => (status === 'down' ? '' : String(server.volatile.lastApplied)),
 };
 
-/** Each server's row has the value that the newest leader keeps for it. */
+/** Returns null if the latest leader has crashed or stepped down, even while a stale leader remains. */
+function latestLeaderIn(world: World): Server | null {
+  const leader = newestLeader(world)?.server;
+  if (!leader) return null;
+  return [...allLeaders(world.ghostState!)].some(({ term }) => term > leader.persistent.currentTerm) ? null : leader;
+}
+
+/** Each server's row has the value that the latest leader keeps for it. */
 const progressField = (field: (typeof PROGRESS_FIELDS)[number]): StoryField => ({
   id: field,
   title: field,
-  textOf({ id }, { nodes }) {
-    const [leader] = nodes
-      .flatMap(({ status, server }) => (status !== 'down' && server.volatile.role.name === 'leader' ? server : []))
-      .sort((a, b) => b.persistent.currentTerm - a.persistent.currentTerm);
+  textOf({ id }, world) {
+    const leader = latestLeaderIn(world);
     return String((leader && progressOf(leader, field).find(([other]) => other === id)?.[1]) ?? '');
+  },
+  changesOwner(earlier, later) {
+    const [a, b] = [earlier, later].map(latestLeaderIn);
+    return a?.id !== b?.id || a?.persistent.currentTerm !== b?.persistent.currentTerm;
   },
 });
 

@@ -9,6 +9,7 @@ import { lastSavedIndex } from '#sim/analysis/saved-index.ts';
 import { highestCommittedIndex } from '#sim/state/commits.ts';
 import { persistentStateOf, type SimNode } from '#sim/state/node.ts';
 import type { World } from '#sim/state/world.ts';
+import { clockSpeedText } from '../../recap/event-notes.ts';
 import type { PlayedSection } from '../../recap/section.ts';
 import {
   essentialNote,
@@ -89,7 +90,10 @@ export function stillRowOf(node: SimNode, source: StillRowSource): StillRow {
     ],
     values: valuesOf(node, source),
     notes: [
-      ...source.withNotes(id, lossNotes(id, look.state, source).reduce(withNote, notes)),
+      ...source.withNotes(
+        id,
+        [...lossNotes(id, look.state, source), ...clockNotes(id, source)].reduce(withNote, notes),
+      ),
       ...unsavedNotes(node, source),
       ...statusNotes(look, own),
     ],
@@ -122,6 +126,11 @@ function lossNotes(id: ServerId, state: ServerLook, source: StillRowSource): rea
     const hasNoCommand = drawn.length === 1 && (drawn[0]!.texts.length === 0 || drawn[0]!.kind === 'configuration');
     return { ...lossNote(hasNoCommand ? `entry ${drawn[0]!.index}` : name, drawn, state), eventId };
   });
+}
+
+function clockNotes(id: ServerId, { events }: StillRowSource): readonly Note[] {
+  const change = events.findLast((event) => event.server === id && clockSpeedText(event) !== '');
+  return change ? [{ ...essentialNote('event', clockSpeedText(change)), eventId: change.id }] : [];
 }
 
 /** A copy that is not on disk yet doesn't count toward a majority, and a crash loses it. */

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { findLibraryScenario } from '#content/scenarios/index.ts';
 import { STORY_LIMITS } from '#formats/scenario/file/limits.ts';
-import { arcTextsIn } from '../../testing/stills.ts';
+import { wordsIn, wordsOfPart } from '../../testing/drawn-still.ts';
+import { arcTextsIn, drawAlone, lastStillOf } from '../../testing/stills.ts';
 import { scenarioSourceOf, storyOfLines } from '../../testing/stories.ts';
 import { tellEndings } from '../endings.ts';
 import { tellRulePair } from '../rule-pair.ts';
@@ -109,3 +110,39 @@ test.each([
 ])('the default figure of %s is “%s”', (name, kind) =>
   expect(storyOfLines(findLibraryScenario(name)!.text).defaultKind).toBe(kind),
 );
+
+test.each([
+  ['the same leader’s new value', ['write', 'replicate'], '2', '1'],
+  ['an isolated leader’s value until another is elected', ['isolate S1', 'time out S2'], '1', null],
+  ['a new leader’s value, which is no change', ['isolate S1', 'elect S2'], '0', null],
+  ['a reelected leader’s value, which is no change', ['step down S1', 'elect S1'], '0', null],
+  ['no stale leader’s value', ['isolate S1', 'elect S2', 'write', 'replicate: Two.', 'crash S2'], '–', null],
+])('the column of matchIndex has %s', (_, steps, text, earlierText) => {
+  const { rows } = lastStillOf('show: matchIndex', ...LED, 'write', 'replicate: One.', ...steps);
+  expect(rows[2]!.values['matchIndex']).toMatchObject({ texts: [text], earlierText });
+});
+
+test('a new clock speed is a note at its server', () => {
+  const { shapes } = drawAlone(lastStillOf(...LED, 'replicate: One.', 'set the clock speed of S3 to 250%: Two.'));
+  expect([1, 2, 3].map((id) => wordsOfPart(shapes, `notes:${id}`))).toEqual(['', '', 'clock at 250%']);
+});
+
+test.each([
+  'set retries to 1',
+  'set retries of C1 to 1',
+  'turn on preVote',
+  'turn off rule commitsByCount',
+  'set reads to lease',
+  'set preset to etcd',
+  'lose 30% from S1 to S2',
+  'slow from S1 to S2 by 100 ms',
+  'cut C1 from S1',
+  'heal between S2 and S3',
+])('the panel of “%s” names its step', (step) => {
+  const still = lastStillOf(...LED, 'write', 'replicate', 'cut between S2 and S3: One.', `${step}: Two.`);
+  expect(still.remarks).toHaveLength(1);
+  expect(wordsIn(drawAlone(still).shapes)).toContain(still.remarks[0]!.texts[0]);
+});
+
+test('a setting gets no remark beside an action', () =>
+  expect(lastStillOf(...LED, 'replicate: One.', 'set retries to 1', 'write: Two.').remarks).toEqual([]));

@@ -15,10 +15,11 @@ import { configurationEntryName, type PlayedSection } from '../../recap/section.
 import { type Network, type Still, type TextForms, USUAL_WORDING } from '../../still/types.ts';
 import { entryName } from '../cells.ts';
 import { advanced, HEALTHY_NETWORK } from '../replay.ts';
-import { clientRowsOf } from './clients.ts';
+import { clientRowsOf, shownOperationEvents } from './clients.ts';
 import { chooseFields } from './fields.ts';
 import { sectionMessagesOf } from './messages.ts';
 import { stillRowOf } from './rows.ts';
+import { withStepRemarks } from './step-remarks.ts';
 import type { Telling } from '../telling.ts';
 
 /** A longer log gets a window. */
@@ -34,6 +35,7 @@ export function stillsOf(telling: Telling): StoryStills {
   const { replay, sequence, conflict, mentions } = telling;
   const { sections, parties } = sequence;
   const fields = chooseFields(telling);
+  const operationEvents = shownOperationEvents(telling);
   const textsOf = entryTextsIn(telling);
   const networkAfter = (count: number): Network => replay.events[count - 1]?.network ?? HEALTHY_NETWORK;
   const eventsBetween = (start: number, end: number): readonly SimEvent[] =>
@@ -83,7 +85,11 @@ export function stillsOf(telling: Telling): StoryStills {
     const isViolation = isEnd && sections[section]!.violation !== undefined;
     // The first section has no earlier picture to differ from.
     const earlierTexts =
-      section === 0 ? [] : earlier.nodes.map((node) => fields.map(({ textOf }) => textOf(node, earlier)));
+      section === 0
+        ? []
+        : earlier.nodes.map((node) =>
+            fields.map(({ textOf, changesOwner }) => (changesOwner?.(earlier, world) ? '' : textOf(node, earlier))),
+          );
     const events = eventsBetween(earlier.events, world.events);
     const recap = isEnd ? recaps[section]! : recapOf(playedUpTo(section, world));
     const ringed = isViolation ? (conflict!.violation?.servers ?? []) : [];
@@ -108,7 +114,7 @@ export function stillsOf(telling: Telling): StoryStills {
     };
     const still: Still = {
       rows: parties.flatMap((id) => world.nodes[id - 1] ?? []).map((node) => stillRowOf(node, source)),
-      clients: clientRowsOf(telling, earlier.events, world.events, isViolation),
+      clients: clientRowsOf(telling, operationEvents, earlier.events, world.events, isViolation),
       indexes,
       fields: fields.map(({ id, title }) => ({ id, title })),
       arcs: withArcs(recap.arcs),
@@ -118,7 +124,8 @@ export function stillsOf(telling: Telling): StoryStills {
       remarks: [],
       wording: USUAL_WORDING,
     };
-    return showsCommitIndex ? still : withoutCommitIndex(still);
+    const shown = showsCommitIndex ? still : withoutCommitIndex(still);
+    return isEnd ? withStepRemarks(shown, sequence, section) : shown;
   }
 
   const stills = sections.map((_, i) => stillAt(i, worlds[i + 1]!));
