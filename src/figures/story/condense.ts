@@ -6,7 +6,7 @@ import type { Party } from '../still/types.ts';
 import type { DraftMark, DraftRound, DraftRow } from './draft-rows.ts';
 import { linksText } from './network.ts';
 import type { RowSource } from './sheet.ts';
-import type { Band, LinkChange, Remark } from './types.ts';
+import { type Band, type LinkChange, type Named, nameOfParty, type Remark } from './types.ts';
 
 /** Two elections that fail are a split vote, which is worth seeing. */
 const MIN_MERGED_ELECTIONS = 3;
@@ -20,7 +20,7 @@ export const durationText = (time: Micros): string =>
 
 export function condenseRows(rows: readonly DraftRow[], source: RowSource): readonly DraftRow[] {
   const told = withLastAttempts(withoutRoutine(rows, source));
-  const merged = mergeRuns(told, isFailedElection, mergeElections);
+  const merged = mergeRuns(told, isFailedElection, (run) => mergeElections(run, source.replay));
   return withPauses(mergeRuns(merged, ({ subject }) => subject?.kind === 'link', mergeLinkChanges));
 }
 
@@ -120,18 +120,22 @@ const isFailedElection = ({ round, subject, marks }: DraftRow): boolean =>
   );
 
 /** The last election stays as it is, to show why they fail. */
-function mergeElections(run: readonly DraftRow[]): readonly DraftRow[] {
+function mergeElections(run: readonly DraftRow[], names: Named): readonly DraftRow[] {
   const end = run.findLastIndex(({ round }) => round!.soloNote !== '');
   const candidates = run
     .slice(0, end)
     .flatMap(({ round, subject }) => (round!.soloNote === '' ? [] : (subject as Band).hub));
   return end < 0 || candidates.length < MIN_MERGED_ELECTIONS
     ? run
-    : [...mergedRows(run.slice(0, end), candidates), ...run.slice(end)];
+    : [...mergedRows(run.slice(0, end), candidates, names), ...run.slice(end)];
 }
 
 /** The servers may be on different sides of a partition, so no band joins them. Each timeout has one of `candidates`. */
-function mergedRows(group: readonly DraftRow[], candidates: readonly Party[]): readonly DraftRow[] {
+function mergedRows(
+  group: readonly DraftRow[],
+  candidates: readonly Party[],
+  { serverNames }: Named,
+): readonly DraftRow[] {
   const marks = new Map<number, DraftMark>(
     group.flatMap((row) => Array.from(row.marks, ([party, mark]) => [party, { ...mark, notes: [], tags: new Map() }])),
   );
@@ -139,7 +143,9 @@ function mergedRows(group: readonly DraftRow[], candidates: readonly Party[]): r
   const round: DraftRound = { topic: 'votes', soloNote: '', messages: [] };
   const row: DraftRow = { ...group[0]!, lastEvent, endTime, subject: null, round, marks };
   if (new Set(candidates).size === 1) {
-    marks.get(candidates[0]!)!.notes.push(['action', `times out ${candidates.length} times`]);
+    // Between two servers' symbols, the note could be about either.
+    const name = marks.size > 1 ? `${nameOfParty(candidates[0]!, serverNames)} ` : '';
+    marks.get(candidates[0]!)!.notes.push(['action', `${name}times out ${candidates.length} times`]);
     return [row];
   }
   const remark: Remark = { kind: 'remark', text: `${candidates.length} timeouts, no winner yet` };

@@ -232,6 +232,6 @@ test('the repeated timeouts of one server are a note at that server, even if oth
     'set the clock speed of S3 to 250%',
     'run for 800 ms',
   ).join(' ');
-  expect(text).toMatch(/S3: times out \d+ times/);
+  expect(text).toMatch(/S3: S3 times out \d+ times/);
   expect(text).not.toMatch(/no winner yet|S2: times out/);
 });

@@ -8,9 +8,10 @@ const showsAction = ({ rows, arcs }: Still): boolean =>
   rows.some(({ notes }) => notes.some(({ topic }) => topic !== undefined));
 
 /** A cut link has a note at its servers, but a healed one leaves no trace. */
-function remarkOf({ subject }: Row): string | [] {
+function remarkOf({ subject, firstEvent, lastEvent }: Row): string | [] {
   if (subject?.kind === 'link') return subject.network.cuts.length < subject.earlier.cuts.length ? subject.text : [];
-  return subject?.kind === 'remark' ? subject.text : [];
+  // A remark on several events counts only the timeouts that have no rows of their own.
+  return subject?.kind === 'remark' && firstEvent === lastEvent ? subject.text : [];
 }
 
 export function withStepRemarks(still: Still, { rows }: Sequence, section: number): Still {

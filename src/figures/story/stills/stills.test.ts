@@ -146,3 +146,6 @@ test.each([
 
 test('a setting gets no remark beside an action', () =>
   expect(lastStillOf(...LED, 'replicate: One.', 'set retries to 1', 'write: Two.').remarks).toEqual([]));
+
+test('a panel doesn’t repeat the sequence figure’s count of merged timeouts', () =>
+  expect(lastStillOf('servers: 5', ...[1, 2, 3, 4].map((id) => `time out S${id}`)).remarks).toEqual([]));
