@@ -1,5 +1,6 @@
 /** The marks that all figures share: roles, log entries, tags, arrows and partitions. */
 import type { ColorToken } from '#design/colors.ts';
+import { createDrawingCache } from '#design/drawing-cache.ts';
 import { ENTRY_PAINTS, type EntryState } from '#design/entry-looks.ts';
 import type { RoleOutline } from '#design/role-outlines.ts';
 import { distinctTermColorSlot } from '#design/term-colors.ts';
@@ -75,8 +76,12 @@ export function entryPaint(state: EntryState, { fill, line }: TermColors): Paint
 }
 
 export const TAG_PADDING = 5;
+const cachedTag = createDrawingCache<Block>();
 
-export function tagGlyph(text: string, maxWidth = Infinity): Block {
+export const tagGlyph = (text: string, maxWidth = Infinity): Block =>
+  cachedTag(`${maxWidth} ${text}`, () => layOutTag(text, maxWidth));
+
+function layOutTag(text: string, maxWidth: number): Block {
   const label = paragraph(text, maxWidth - 2 * TAG_PADDING, BOLD, 'middle');
   const size = { width: label.width + 2 * TAG_PADDING, height: label.height + 2 };
   const box = boxAt(0, 0, size);

@@ -1,5 +1,4 @@
 /** Draws the end of a log in a sequence figure, with the still picture's entries and marks. */
-import { createDrawingCache } from '#design/drawing-cache.ts';
 import { formatEntryRange } from '#narration/core/numbers.ts';
 import type { Index } from '#raft/core/ids.ts';
 import type { Cell, LogEnd } from '../story/types.ts';
@@ -79,15 +78,11 @@ function decorated(block: Block, { index = '', isRinged, hasBarBefore, hasBarAft
   };
 }
 
-/** A server's log is the same in many rows, and so are the logs of several servers. */
-const cachedLog = createDrawingCache<Block>();
-
-export function logBlock(log: LogEnd, style: LogStyle, ringedIndex?: Index): Block {
-  const fills = log.cells.map(({ term }) => style.coloring(term).fill);
-  return cachedLog(JSON.stringify([log, style, fills, ringedIndex]), () => layOutLog(log, style, ringedIndex));
-}
-
-function layOutLog({ cells: all, firstNeeded, commitIndex }: LogEnd, style: LogStyle, ringedIndex?: Index): Block {
+export function logBlock(
+  { cells: all, firstNeeded, commitIndex }: LogEnd,
+  style: LogStyle,
+  ringedIndex?: Index,
+): Block {
   const cells = all.filter(({ index }) => !style.omitsContext || index >= firstNeeded);
   if (cells.length === 0) return textLine('empty log', MUTED);
   const hiddenCount = cells[0]!.look === 'snapshot' ? 0 : cells[0]!.index - 1;

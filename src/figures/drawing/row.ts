@@ -351,12 +351,11 @@ function annotate(
     const blocks = [...new Set(widths)].map(blockOf);
     const left = (block: Block): number => Math.max(0, Math.min(x - block.width / 2, columns.width - block.width));
     const bottom = space.extent().bottom + 2;
-    for (let y = box.bottom + 2; y < bottom + 1; y++) {
-      const place = blocks
-        .map((block) => ({ block, x: left(block), y }))
-        .find((candidate) => space.isFree(candidate, isOwnLine));
-      if (place) return space.occupy(grow(space.put(place), 0, 2));
-    }
+    for (let y = box.bottom + 2; y < bottom + 1; y++)
+      for (const block of blocks) {
+        const place = { block, x: left(block), y };
+        if (space.isFree(place, isOwnLine)) return space.occupy(grow(space.put(place), 0, 2));
+      }
     space.put({ block: blocks.at(-1)!, x: left(blocks.at(-1)!), y: bottom });
   }
 

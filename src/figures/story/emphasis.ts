@@ -187,7 +187,9 @@ function isActedOn({ event: { command }, isChosen, step, isLive }: PlayedEvent):
 function singleExchangeBefore(end: number, { events, startEnd }: Replay): readonly Envelope[] {
   const step = events[end - 1]?.step;
   if (step?.name !== 'replicate' || end <= startEnd) return [];
-  const messages = events.flatMap(({ event, step: own }) => (own === step && isArrival(event) ? event.envelope! : []));
+  const messages = events
+    .filter(({ event, step: own }) => own === step && isArrival(event))
+    .map(({ event }) => event.envelope!);
   return messages.length === 2 ? messages : [];
 }
 
