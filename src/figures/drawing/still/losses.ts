@@ -68,9 +68,6 @@ export function lossShapes({ entry, successor, indent }: PlacedLoss, size: Size,
   ];
 }
 
-/** An entry below a row overlaps it by this much, so that it can't be taken for part of the next row. */
-const ROW_OVERLAP = 4;
-
 export interface HangingLosses {
   /** From the left of the row's notes. */
   readonly left: number;
@@ -81,14 +78,15 @@ export interface HangingLosses {
 /** Draws the lost entries in the line of notes below their row, each at its index. Returns null unless all of them fit. */
 export function hangLosses(row: StillRow, columns: readonly LogColumn[], layout: StillLayout): HangingLosses | null {
   const lost = lostEntriesOf(row);
-  const height = NOTE_LINE_HEIGHT + 1;
-  const top = -Math.max(1, Math.min(ROW_OVERLAP, (layout.cellHeight - TWO_LINE_HEIGHT) / 2));
+  const height = NOTE_LINE_HEIGHT;
+  // The entries touch their own row, so that they can't be taken for part of the next one.
+  const top = -1;
   const placed = columns.flatMap(({ first, isFolded, left, width }): HangingLosses | [] => {
     const entry = lost.find(({ index }) => index === first);
     if (!entry || isFolded) return [];
     const box = boxAt(layout.logsLeft + left - layout.notes.left, top, { width, height });
     const drawn = drawEntry(entry, { width, height }, layout);
-    return { ...box, shapes: [rectangle(box, 3, { fill: 'surface' }), at(box.left, top, drawn)] };
+    return { ...box, shapes: [at(box.left, top, drawn)] };
   });
   if (placed.length === 0 || placed.length < lost.length) return null;
   return { left: placed[0]!.left, right: placed.at(-1)!.right, shapes: placed.flatMap(({ shapes }) => shapes) };
