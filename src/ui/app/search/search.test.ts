@@ -348,6 +348,7 @@ test.each([
   ['saved', 'page/savedScenarios'],
   ['handout', 'page/teach'],
   ['snapshots', 'page/learn/snapshots'],
+  ['who can be elected', 'page/logEditor'],
 ])('%s finds the page %s', (query, pageId) => expect(topResultIds(query)).toContain(pageId));
 
 test.each(['RV-3', '5.4.2', 'figure 8'])('%s finds the scenarios that cover it', (query) =>

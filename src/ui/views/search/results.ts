@@ -48,7 +48,7 @@ const MIN_FRACTION_OF_BEST_SCORE = 0.08;
 /** Bounds the work for a pasted page of text. */
 const MAX_QUERY_LENGTH = 500;
 const SERVER_NAME = /\bS([1-9]|[1-4]\d|5[01])\b/i;
-const ASKS_FOR_EXPLANATION = /^(why|who|how (is|are|does)|when|what (if|happens))\b/i;
+const ASKS_FOR_EXPLANATION = /^(why|who invented|how (is|are|does)|when|what (if|happens))\b/i;
 const LOG_PUZZLES_PAGE_ID = 'page/logEditor';
 
 /** A query that equals one of these names lists the entry first. A step or a section has no name of its own. */
