@@ -61,7 +61,11 @@ export function newsInDetail(history: History, event: SimEvent): EventNews {
 }
 
 /** Returns the new entry of a write, or the result of a read. Null if the operation didn't get that far. */
-function operationNews(history: History, { operation }: SimEvent, events: readonly SimEvent[]): EventNews | null {
+export function operationNews(
+  history: History,
+  { operation }: SimEvent,
+  events: readonly SimEvent[],
+): EventNews | null {
   const last = events.findLast((event) => operation !== null && event.operation?.id === operation.id);
   if (last === undefined) return null;
   const { id, readMode, responseEventId, client } = last.operation!;

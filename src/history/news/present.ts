@@ -34,8 +34,13 @@ export function newsAt(history: History): News {
     (last.kind !== 'boot' && top?.row.at !== last.at);
   // A whole step is told by its most important event, which is seldom its last.
   const isLatestNotable = latest !== null && !isStepComplete && standsOut;
-  const isUnusualDeletion = basis === 'raft' && [top, latest].some((news) => deletesCommittedEntry(world, news));
-  return { ...recent, top: ifKnown(top), latest, isLatestNotable, basis: isUnusualDeletion ? 'events' : basis };
+  return { ...recent, top: ifKnown(top), latest, isLatestNotable, basis: basisFor(world, [top, latest]) };
+}
+
+/** Returns what the reasons for some news may assume in this world. */
+export function basisFor(world: World, items: readonly (EventNews | null)[]): News['basis'] {
+  const basis = basisOf(world);
+  return basis === 'raft' && items.some((news) => deletesCommittedEntry(world, news)) ? 'events' : basis;
 }
 
 /** Even in correct Raft, a stale leader can make a follower delete an entry that a later leader has committed without it. */

@@ -12,7 +12,7 @@ import { isUsualWait, waitText } from './wait-text.ts';
 
 const joinTexts = (...texts: readonly string[]): string => texts.filter(Boolean).join(' ');
 
-export const isRejected = ({ mainEvent }: StepSummary): boolean =>
+const isRejected = ({ mainEvent }: StepSummary): boolean =>
   mainEvent?.outcomes.some((outcome) => outcome.what === 'userCommand' && outcome.rejection !== null) === true;
 
 /** The text of a row in the Steps list, which follows the step's title. With `isBrief`, it has no sentence for a reason. */

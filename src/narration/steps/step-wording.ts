@@ -27,7 +27,7 @@ const atServer =
   (predicate: string) =>
   ({ server }: { readonly server: number }): Clause => ({ subject: `S${server}`, predicate });
 
-export const isDelayed = (args: object): boolean => 'which' in args && args.which === 'delayed';
+const isDelayed = (args: object): boolean => 'which' in args && args.which === 'delayed';
 
 const toMessage =
   (predicate: string) =>

@@ -14,18 +14,18 @@ import type { SimEvent } from '#sim/state/types.ts';
 import { decodeStep } from '#sim/steps/definitions.ts';
 import { forkWorld, isCut, type World } from '#sim/state/world.ts';
 
-const roleOf = (server: Server | null): string | undefined => server?.volatile.role.name;
-const termOf = (server: Server | null): number => server?.persistent.currentTerm ?? 0;
+export const roleOf = (server: Server | null): string | undefined => server?.volatile.role.name;
+export const termOf = (server: Server | null): number => server?.persistent.currentTerm ?? 0;
 const isRestart = (event: SimEvent): boolean => event.command?.name === 'restart';
 
-const wins = (event: SimEvent): boolean => roleOf(event.before) !== 'leader' && roleOf(event.after) === 'leader';
-const stepsDown = (event: SimEvent): boolean =>
+export const wins = (event: SimEvent): boolean => roleOf(event.before) !== 'leader' && roleOf(event.after) === 'leader';
+export const stepsDown = (event: SimEvent): boolean =>
   roleOf(event.before) === 'leader' && roleOf(event.after) !== 'leader' && !isRestart(event);
-const campaigns = ({ after, before, server }: SimEvent): boolean =>
+export const campaigns = ({ after, before, server }: SimEvent): boolean =>
   termOf(after) > termOf(before) && after!.persistent.votedFor === server;
 
 /** Returns the indexes whose entries the event removed, other than by a restart or a snapshot. */
-function deletedIndexes(event: SimEvent): readonly number[] {
+export function deletedIndexes(event: SimEvent): readonly number[] {
   if (event.before === null || isRestart(event)) return [];
   const [old, current] = [event.before.persistent.log, (event.beforeCompaction ?? event.after!).persistent.log];
   const indexes: number[] = [];
@@ -34,8 +34,8 @@ function deletedIndexes(event: SimEvent): readonly number[] {
   return current.base.index === old.base.index ? indexes : [];
 }
 
-const SERVERS = String.raw`S\d+(?:(?:, | and )S\d+)*`;
-const idsIn = (text: string): readonly number[] => [...text.matchAll(/S(\d+)/g)].map(([, id]) => Number(id));
+export const SERVERS = String.raw`S\d+(?:(?:, | and )S\d+)*`;
+export const idsIn = (text: string): readonly number[] => [...text.matchAll(/S(\d+)/g)].map(([, id]) => Number(id));
 
 /** Matches a clause whose subject includes the server. */
 const clauseAbout = (server: number, verb: string): RegExp =>
@@ -134,7 +134,8 @@ function namesEntries(text: string, server: Server, indexes: readonly number[]):
   return indexes.every((index) => text.includes(entryText(entryAt(server.persistent.log, index)!)));
 }
 
-const isCommand = (event: SimEvent, name: string): boolean => event.command?.name === name && event.rejection === null;
+export const isCommand = (event: SimEvent, name: string): boolean =>
+  event.command?.name === name && event.rejection === null;
 const grantsOf = (server: Server): number =>
   'votes' in server.volatile.role ? server.volatile.role.votes.filter((vote) => vote === Vote.granted).length : 0;
 
@@ -156,7 +157,7 @@ function hasRequest(world: World, event: SimEvent, to: number, index: number, te
   );
 }
 
-const logAfter = ({ beforeCompaction, after }: SimEvent) => (beforeCompaction ?? after!).persistent.log;
+export const logAfter = ({ beforeCompaction, after }: SimEvent) => (beforeCompaction ?? after!).persistent.log;
 
 /** Returns the indexes of the entries that the text names, or none unless they are the ones that end at `last`. */
 function indexesNamed(text: string, event: SimEvent, last: number): readonly number[] {
@@ -168,7 +169,7 @@ function indexesNamed(text: string, event: SimEvent, last: number): readonly num
 }
 
 /** The commit rule (§5.4.2): a majority has acknowledged the entries, and they are all from the leader's own term. */
-function mayCountReplicas(event: SimEvent, indexes: readonly number[]): boolean {
+export function mayCountReplicas(event: SimEvent, indexes: readonly number[]): boolean {
   const { before, after, options } = event;
   const [last, log] = [indexes.at(-1) ?? 0, logAfter(event)];
   const hasAcknowledged = (id: number): boolean => (leaderStateOf(after)?.matchIndex[id] ?? 0) >= last;

@@ -1,36 +1,12 @@
 /** Checks the heading on seeded random runs, through the worker's frames and the page's selectors. */
 import { describe, expect, test } from 'vitest';
 import { scaledCaseCount } from '#dev/testing/cases.ts';
-import {
-  advance,
-  createBranches,
-  createHistory,
-  currentMoment,
-  endMoment,
-  type History,
-  type HistoryOptions,
-  issueCommand,
-  type Moment,
-  shownHistory,
-} from '#history/index.ts';
-import { simulateLeaderChurn, simulateMembershipChurn } from '#history/testing/random-histories.ts';
+import { createBranches, currentMoment, type History, type Moment, shownHistory } from '#history/index.ts';
 import { playRandomSteps } from '#history/testing/random-steps.ts';
 import { listStepRows } from '#history/steps/rows.ts';
 import { type Heading, headingOf } from '#narration/news/heading.ts';
 import { headlineOf } from '#narration/state/headline.ts';
-import type { DisabledRuleId } from '#raft/disabled-rules/index.ts';
-import { step } from '#raft/step.ts';
-import { processNextEvent } from '#sim/event-loop.ts';
-import {
-  type CommandCall,
-  createWorld,
-  KEY_EVENT_MARKS,
-  type Run,
-  type RunOptions,
-  type SimEvent,
-} from '#sim/index.ts';
-import { createRandomSource, pickRandom } from '#sim/random-runs/random-source.ts';
-import { leaderOf, runWith } from '#sim/testing/fixtures.ts';
+import { KEY_EVENT_MARKS, type SimEvent } from '#sim/index.ts';
 import { MS } from '#sim/util/time.ts';
 import { findEvent } from '#workers/simulation/session/event-search.ts';
 import { advanceSession, seekSession } from '#workers/simulation/session/playback.ts';
@@ -43,88 +19,13 @@ import {
   CLAIM_PATTERNS,
   isTrueContext,
   isTrueHeading,
-  obviousSplitTerm,
   requiredMentions,
   requiredStepMentions,
 } from '#ui/testing/heading-oracle.ts';
+import { LIVE_RUNS, replay, type Subject, subjectOf } from '#ui/testing/told-runs.ts';
 import { stepHeading } from '../step-by-step/picture/step-heading.ts';
 
 const NEVER = (): boolean => false;
-
-interface Subject {
-  readonly run: Run;
-  readonly end: Moment;
-  readonly options?: HistoryOptions;
-}
-
-const subjectOf = (history: History): Subject => ({ run: history.end.run, end: endMoment(history) });
-
-/** Narrow timeouts cause split votes, and writes to isolated leaders cause deletions. */
-function faultyRun(
-  seed: number,
-  servers: number,
-  changes: Partial<RunOptions> = {},
-  options: HistoryOptions = {},
-): Subject {
-  const random = createRandomSource(seed);
-  const base = runWith(
-    { electionTimeoutMax: (servers > 9 ? 900 : 175) * MS, diskLatency: random(1) * 3 * MS },
-    servers,
-    seed,
-  );
-  const history = createHistory({ ...base, options: { ...base.options, ...changes } }, options);
-  for (let i = 0; i < (servers > 9 ? 1 : 8); i++) {
-    advance(history, history.world.now + (100 + random(300)) * MS);
-    const server = leaderOf(history.world) || 1 + random(servers - 1);
-    const write: CommandCall = ['write', { op: 'set', key: 'x', value: `${i}`, target: server }];
-    const restarts = history.world.nodes.flatMap(({ id, status }): CommandCall[] =>
-      status === 'down' ? [['restart', { server: id }]] : [],
-    );
-    const choices: readonly (readonly CommandCall[])[] = [
-      [['partition', { sides: [[server]] }], write],
-      [['crash', { server }]],
-      [['healAll', {}], ...restarts],
-      [['healAll', {}], write],
-    ];
-    for (const [name, args] of pickRandom(choices, random)) issueCommand(history, name, args);
-  }
-  advance(history, history.world.now + 250 * MS);
-  return { ...subjectOf(history), options };
-}
-
-/** The leader crashes at a random point of a change that needs joint consensus. */
-function jointConsensusRun(seed: number): Subject {
-  const history = createHistory(runWith({}, 5, seed));
-  advance(history, 500 * MS);
-  const server = leaderOf(history.world);
-  issueCommand(history, 'changeMembership', { voters: [1, 2, 3], learners: [], leader: server });
-  advance(history, history.world.now + 12 * (seed % 4) * MS);
-  issueCommand(history, 'crash', { server });
-  advance(history, history.world.now + 700 * MS);
-  return subjectOf(history);
-}
-
-/** The leader crashes with an entry that only it has, and returns once it has been replaced. */
-function conflictRun(seed: number): Subject {
-  const history = createHistory(runWith({}, 3, seed));
-  advance(history, 500 * MS);
-  const server = leaderOf(history.world);
-  issueCommand(history, 'partition', { sides: [[server]] });
-  issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: server });
-  advance(history, 1000 * MS);
-  issueCommand(history, 'crash', { server });
-  advance(history, 1100 * MS);
-  issueCommand(history, 'healAll', {});
-  issueCommand(history, 'restart', { server });
-  advance(history, 1300 * MS);
-  return subjectOf(history);
-}
-
-function recorded(simulate: (afterEachStep: (history: History) => void) => void): Subject {
-  let last: History | undefined;
-  simulate((history) => (last = history));
-  return subjectOf(last!);
-}
 
 /** A page that is connected to a worker's session. */
 function openPage({ run, options = {} }: Subject, { events, now }: Moment, recordedEnd?: Moment) {
@@ -157,18 +58,6 @@ function openPage({ run, options = {} }: Subject, { events, now }: Moment, recor
     return headingOf(state, selectLiveNews(state));
   }
   return { session, history: currentHistory(session), view, heading };
-}
-
-function replay({ run, end, options }: Subject): { events: readonly SimEvent[]; splitTerms: ReadonlySet<number> } {
-  const world = createWorld(run, options);
-  const events: SimEvent[] = [];
-  const splitTerms = new Set<number>();
-  while (world.events < end.events) {
-    events.push(processNextEvent(world)!);
-    const term = obviousSplitTerm(world);
-    if (term !== null) splitTerms.add(term);
-  }
-  return { events, splitTerms };
 }
 
 const seenTexts: string[] = [];
@@ -243,42 +132,17 @@ function checkPlayback(subject: Subject): void {
   }
 }
 
-const RULES: readonly DisabledRuleId[] = [
-  'votesTwice',
-  'votesForAnyLog',
-  'commitsByCount',
-  'truncatesAlways',
-  'halfIsEnough',
-  'dropsUncommitted',
-  'countsLateVotes',
-  'acceptsOldLeader',
-];
-
-/** Like a student's code, it reports no rules. */
-const OTHER_RAFT: HistoryOptions = {
-  externalRaftStep: (node, input, world) => ({ ...step(node.server, input, world.options), reports: [] }),
-};
-
-const KINDS: readonly (readonly [string, number, (seed: number) => Subject])[] = [
-  ['plain Raft', 4, (seed) => faultyRun(seed, 3 + (seed % 3))],
-  ['PreVote and CheckQuorum', 2, (seed) => faultyRun(seed, 4 + (seed % 2), { preVote: true, checkQuorum: true })],
-  ['51 servers', 1, (seed) => faultyRun(seed, 51)],
-  ['a rule off', RULES.length, (seed) => faultyRun(seed, 4, { disabledRules: [RULES[seed % RULES.length]!] })],
-  ['another implementation', 2, (seed) => faultyRun(seed, 4, {}, OTHER_RAFT)],
-  ['lost disks and given logs', 4, (seed) => recorded((each) => simulateLeaderChurn(seed, each, 40, 'all'))],
-  ['a conflicting log', 2, conflictRun],
-  ['joint consensus', 3, jointConsensusRun],
-  ['membership changes', 4, (seed) => recorded((each) => simulateMembershipChurn(seed, each, 20))],
-];
-
 describe('the heading', { tags: ['slow'] }, () => {
-  test.each(KINDS)('is true, names every key event, and is the same however it is reached: %s', (_, count, create) => {
-    for (let seed = 1; seed <= scaledCaseCount(count); seed++) {
-      const subject = create(seed);
-      checkKeyEvents(subject);
-      checkPlayback(subject);
-    }
-  });
+  test.each(LIVE_RUNS)(
+    'is true, names every key event, and is the same however it is reached: %s',
+    (_, count, create) => {
+      for (let seed = 1; seed <= scaledCaseCount(count); seed++) {
+        const subject = create(seed);
+        checkKeyEvents(subject);
+        checkPlayback(subject);
+      }
+    },
+  );
 
   test('is true after each random step, and names its own action, every deletion and every step-down', () => {
     for (let seed = 1; seed <= scaledCaseCount(100); seed++) {

@@ -34,25 +34,25 @@ test('a split vote is the heading once its count is complete, and the last slide
   expect(textsOf(...steps.slice(0, -1)).join()).not.toMatch(/split vote/i);
 });
 
-test('an event that is not its section’s first is told again in its place, with the story’s names', () => {
+test('a section tells its top turning point, and places the others before and after it, with the story’s names', () => {
   const steps = ['elect A', 'isolate A', 'write x=2 at A', 'elect B', 'write x=3', 'replicate', 'heal', 'replicate'];
   expect(textsOf('servers: A B C', ...steps)).toMatchInlineSnapshot(`
     [
-      "A wins the election | A is the leader of term 1.",
-      "A is isolated | A appends x=2 as entry 1.",
-      "B wins the election | B appends x=3 as entry 1, and C stores x=3. Then B advances commitIndex to 1, and the write x=3 succeeds.",
-      "A steps down and deletes x=2 | The network heals; A steps down on seeing term 2, deletes x=2 and stores x=3; and the write x=2 has an unknown outcome. B is the leader of term 2.",
+      "A wins the election | It gets 3 of 3 votes and needs 2, so it leads term 1.",
+      "A accepts x=2 but can’t commit it | Only 1 of 3 voters can store the entry, and a majority is 2. This happens after A is isolated.",
+      "B wins the election | 2 of 3 votes are a majority, so it leads term 2. Then x=3 is committed.",
+      "A steps down and deletes x=2 | It was never committed, and conflicts with leader B’s log. This happens after the network heals.",
     ]
   `);
 });
 
-test('a section of details is headed by its last step, and a stale read is the status', () => {
+test('a section can be about a write that is not committed, or about a stale read', () => {
   expect(textsOf('elect S1', 'write', 'replicate', 'read', 'write').at(-1)).toMatch(
-    /^S1 appends x=2 as entry 2 \| S1 is the/,
+    /^S1 appends x=2 \| No other server has x=2 yet/,
   );
   const stale = ['options: reads leader', 'elect S1', 'isolate S1', 'elect S2', 'write', 'replicate', 'read x at S1'];
   expect(textsOf(...stale).at(-1)).toMatchInlineSnapshot(
-    `"Stale read: C1 got no value for x, but x was already 1 | C1 finds no value for x at S1. S1 read from its local state and did not know that S2 had been elected."`,
+    `"Stale read: C1 got no value for x, but x was already 1 | S1 read from its local state and did not know that S2 had been elected."`,
   );
 });
 
@@ -68,6 +68,10 @@ const commandsIn = (state: Server | null): readonly string[] => {
   const { log } = state!.persistent;
   return Array.from({ length: log.length }, (_, i) => entryText(entryAt(log, log.base.index + i + 1)!));
 };
+
+const deletesCommand = ({ before, after }: SimEvent): boolean =>
+  after!.persistent.log.base.index === before!.persistent.log.base.index &&
+  commandsIn(before).some((command) => /[=+]/.test(command) && !commandsIn(after).includes(command));
 
 type Claim = readonly [
   pattern: RegExp,
@@ -135,8 +139,12 @@ const CLAIMS: readonly Claim[] = [
   ],
   [
     /^Split vote (?:between|among) (.*)$/,
-    (_, end, names) =>
-      (names!.match(/(?<=S)\d+/g) ?? []).every((id) => roleOf(nodeOf(end, +id).server) === 'candidate'),
+    (events, end, names) =>
+      (names!.match(/(?<=S)\d+/g) ?? []).every((id) =>
+        [nodeOf(end, +id).server, ...events.map(({ before }) => before)].some(
+          (state) => state?.id === +id && roleOf(state) === 'candidate',
+        ),
+      ),
   ],
   [
     /^S(\d+) is the leader of term (\d+)$/,
@@ -176,35 +184,31 @@ function problemsOf(
   });
   return [
     isTrue?.(events, end, ...pattern!.exec(headline)!.slice(1)) === false && 'is false',
-    events.some(truncates) && !/deletes? /.test(headline) && 'hides a deletion',
-    hasLastingWin && !/deletes? |wins/.test(headline) && 'hides a win',
+    events.some((event) => truncates(event) && deletesCommand(event)) &&
+      !/(delete|lose)s? /.test(`${headline} ${note}`) &&
+      'hides a deletion',
+    hasLastingWin && !/wins/.test(`${headline} ${note}`) && 'hides a win',
     (headline === '' || headline.length > STORY_LIMITS.headline) && 'has no headline that fits',
-    !/^([^.]|\.\d)+\.( ([^.]|\.\d)+\.)?$/.test(note) && 'is not one or two sentences',
-    note.split(' ').length > 45 && 'is too long',
-    /, because |up-to-date as|According to/.test(note) && 'gives a rule’s reason',
+    note.split(' ').length > 90 && 'is too long',
   ].flatMap((problem) => (problem ? `“${headline} | ${note}” ${problem}` : []));
 }
 
-test(
-  'random steps get true headings about their most important event, and at most two sentences',
-  { tags: ['slow'] },
-  () => {
-    const checked = new Set<Claim | undefined>();
-    for (let seed = 1; seed <= scaledCaseCount(100); seed++) {
-      const history = shownHistory(playRandomSteps(seed, 50));
-      const slides = slidesOf(history);
-      const problems = slides.flatMap((slide, i) => {
-        checked.add(CLAIMS.find(([pattern]) => pattern.test(slide.headline!)));
-        const events = eventsBetween(history, slides[i - 1]?.moment ?? RUN_START, slide.moment);
-        return problemsOf(slide, events, worldAt(history, slide.moment));
-      });
-      expect.soft(problems, `seed ${seed}`).toEqual([]);
-      const last = slides.at(-1);
-      const [, leader, term] = /S(\d+) is the leader of term (\d+)[^.]*\.$/.exec(last?.note ?? '') ?? [];
-      if (leader === undefined) continue;
-      const { server } = nodeOf(worldAt(history, last!.moment), +leader);
-      expect([roleOf(server), termOf(server)], `seed ${seed}`).toEqual(['leader', +term!]);
-    }
-    expect(checked.size).toBeGreaterThan(CLAIMS.length - 3);
-  },
-);
+test('random steps get true headings about their most important event, and a short text', { tags: ['slow'] }, () => {
+  const checked = new Set<Claim | undefined>();
+  for (let seed = 1; seed <= scaledCaseCount(100); seed++) {
+    const history = shownHistory(playRandomSteps(seed, 50));
+    const slides = slidesOf(history);
+    const problems = slides.flatMap((slide, i) => {
+      checked.add(CLAIMS.find(([pattern]) => pattern.test(slide.headline!)));
+      const events = eventsBetween(history, slides[i - 1]?.moment ?? RUN_START, slide.moment);
+      return problemsOf(slide, events, worldAt(history, slide.moment));
+    });
+    expect.soft(problems, `seed ${seed}`).toEqual([]);
+    const last = slides.at(-1);
+    const [, leader, term] = /S(\d+) is the leader of term (\d+)[^.]*\.$/.exec(last?.note ?? '') ?? [];
+    if (leader === undefined) continue;
+    const { server } = nodeOf(worldAt(history, last!.moment), +leader);
+    expect([roleOf(server), termOf(server)], `seed ${seed}`).toEqual(['leader', +term!]);
+  }
+  expect(checked.size).toBeGreaterThan(CLAIMS.length - 3);
+});

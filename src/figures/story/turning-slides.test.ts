@@ -1,0 +1,175 @@
+import { describe, expect, test } from 'vitest';
+import FIGURE_8 from '#content/scenarios/commit/figure-8-with-rule.json?raw';
+import FIGURE_8_WITHOUT_RULE from '#content/scenarios/commit/figure-8.json?raw';
+import { scenarioOf } from '#formats/scenario/notation/testing/stories.ts';
+import { runScenarioWithHistory } from '#formats/scenario/runner/runner.ts';
+import { advance, createHistory, type History, issueCommand } from '#history/index.ts';
+import { stepEndsOf } from '#history/steps/story-rows.ts';
+import type { CommandCall } from '#sim/index.ts';
+import { runWith } from '#sim/testing/fixtures.ts';
+import { MS } from '#sim/util/time.ts';
+import { slideSourceOf } from '#workers/simulation/story-text/automatic-slides.ts';
+import { tellTurningPoints } from './turning-slides.ts';
+
+function tell(history: History, names?: readonly string[]) {
+  const { title, slides } = tellTurningPoints(slideSourceOf(history, [], names));
+  const [headings, texts] = [slides.map((s) => s.headline), slides.map((s) => `${s.headline} | ${s.note}`)];
+  return { history, title, slides, headings, texts };
+}
+
+function tellStory(...lines: readonly string[]) {
+  const scenario = scenarioOf(lines.join('\n'));
+  return tell(runScenarioWithHistory(scenario).history, scenario.serverNames);
+}
+
+/** S1 leads five servers when the first command comes. A number lets that many milliseconds pass. */
+function tellLive(actions: readonly (CommandCall | number)[], settings = {}) {
+  const history = createHistory(runWith(settings, 5, 1));
+  for (const action of [400, ...actions])
+    if (typeof action === 'number') advance(history, history.world.now + action * MS);
+    else issueCommand(history, action[0], action[1]);
+  return tell(history);
+}
+
+const write = (value: string): CommandCall => ['write', { op: 'set', key: 'x', value, target: 1 }];
+const isolate = (server: number): CommandCall => ['partition', { sides: [[server]] }];
+
+describe('the slides of steps', () => {
+  test('tell an overwrite with the story’s names, each at the end of a step', () => {
+    const steps = 'elect A; write; replicate; isolate A; write at A; elect B; write; replicate; heal; replicate';
+    const { title, headings, slides, history } = tellStory('servers: A B C', ...steps.split('; '));
+    expect(title).toBe('A loses x=2');
+    expect(headings).toEqual([
+      'A wins the election',
+      'x=1 is committed',
+      'A is isolated',
+      'A accepts x=2 but can’t commit it',
+      'B wins the election',
+      'x=3 is committed',
+      'The network heals',
+      'A steps down and deletes x=2',
+    ]);
+    expect(slides[4]!.note).toBe(
+      'B timed out after the leader A lost contact with a majority. It leads term 2 with the vote of C. A still believes that it leads term 1.',
+    );
+    expect(slides[7]).toMatchObject({
+      note: 'It was never committed, and conflicts with leader B’s log.',
+      mainView: 'logs',
+      focus: { entries: [{ index: 3, server: 1 }] },
+    });
+    for (const { moment } of slides) expect(Object.values(stepEndsOf(history))).toContain(moment.events);
+  });
+
+  const RIVALS = ['servers: 4', 'timeout S1', 'timeout S2', 'deliver S1 -> S3', 'deliver S3 -> S1'];
+
+  test('name a split vote that the run resolves, with both ballots', () => {
+    const { title, headings, slides } = tellStory(...RIVALS, 'deliver S2 -> S4', 'deliver S4 -> S2', 'elect S3');
+    expect(headings).toEqual([
+      'S1 and S2 both become candidates',
+      'Split vote between S1 and S2',
+      'S3 wins the election',
+    ]);
+    expect(title).toBe(headings[1]);
+    expect(slides[1]!.focus.elections).toEqual([1, 2].map((candidate) => ({ candidate, term: 1 })));
+  });
+
+  test('have no split vote if one rival wins, or while the election is open', () => {
+    expect(tellStory(...RIVALS, 'deliver S1 -> S4', 'deliver S4 -> S1').headings).toEqual(['S1 wins the election']);
+    expect(tellStory(...RIVALS).headings).toEqual(['Election: S1 and S2 are requesting votes']);
+  });
+
+  const S3_BEHIND = ['servers: 3', 'elect S1', 'crash S3', 'write', 'write', 'replicate'];
+
+  test('say why a candidate with an out-of-date log loses', () => {
+    const { title, texts } = tellStory(...S3_BEHIND, 'restart S3', 'S3 wins with votes from S1 and S2');
+    expect(title).toBe('S3 can’t win with an out-of-date log');
+    expect(texts.at(-1)).toMatch(
+      /^S3 loses the election \| S1 and S2 deny their votes, because S3’s log is less up-to-date\. S1 steps down/,
+    );
+  });
+
+  test('end with the last step’s result', () => {
+    expect(tellStory(...S3_BEHIND, 'restart S3', 'replicate').headings.slice(2)).toEqual([
+      'x=1 and x=2 are committed',
+      'S3 restarts',
+      'S3 catches up with S1',
+    ]);
+    expect(tellStory(...S3_BEHIND, 'snapshot S1', 'restart S3', 'replicate').headings.at(-1)).toBe(
+      'S3 installs a snapshot of entries 1 to 3',
+    );
+  });
+
+  test('say that a server is reconnected before it commits', () => {
+    const { headings } = tellStory('elect S1', 'isolate S1', 'isolate S2', 'write at S1', 'reconnect S1', 'replicate');
+    expect(headings.slice(-2)).toEqual(['S1 is reconnected', 'x=1 is committed']);
+  });
+
+  test('commit an entry once, although the next leader advances its commitIndex too', () => {
+    const { texts } = tellStory('elect S1', 'write', 'replicate', 'crash S1', 'elect S2', 'write', 'replicate');
+    expect(texts.join().match(/x=\d/g)).toEqual(['x=1', 'x=2']);
+  });
+
+  test('keep the writes and the leaders’ crashes of Figure 8, and name what has no slide in its order', () => {
+    const { headings, texts } = tellStory(FIGURE_8);
+    expect(headings).toHaveLength(12);
+    expect(headings.filter((heading) => /x=|crashes/.test(heading))).toEqual([
+      'S1 replicates x=A to S2',
+      'The leader S1 crashes',
+      'S5 appends x=B',
+      'The leader S5 crashes',
+      'S1 replicates x=A to S3',
+      'The leader S1 crashes',
+      'S2 and S3 delete x=A',
+    ]);
+    expect(texts[6]).toMatch(/^The leader S5 crashes .* Then S1 restarts\.$/);
+    expect(texts.at(-1)).toContain('A majority had stored x=A');
+  });
+
+  test('name a rule that is off at the start, and both of its violations', () => {
+    const { title, headings, texts } = tellStory(FIGURE_8_WITHOUT_RULE);
+    expect(texts[0]).toContain('Rule off: current-term commit rule.');
+    expect(headings.filter((heading) => heading.includes('violation'))).toEqual([
+      'Commit rule violation: premature commit of entry 2',
+      title,
+    ]);
+    expect(texts.join()).toContain('A majority had stored x=A');
+  });
+});
+
+describe('the slides of Live', () => {
+  test('open with the state before the first fault, and end at the deletion', () => {
+    const { title, headings, texts } = tellLive([
+      write('1'),
+      200,
+      isolate(1),
+      600,
+      write('2'),
+      100,
+      ['healAll', {}],
+      2000,
+    ]);
+    expect(title).toBe('S1 loses x=2');
+    expect(texts[0]).toBe('S1 is the leader of term 1 | x=1 is committed.');
+    expect(headings.slice(1)).toEqual([
+      'S1 is isolated',
+      expect.stringContaining('wins the election'),
+      'S1 accepts x=2 but can’t commit it',
+      'The network heals',
+      'S1 steps down and deletes x=2',
+    ]);
+  });
+
+  test('fold a streak of timeouts, and make the server’s return the title', () => {
+    const { title, headings } = tellLive([isolate(3), 3000, ['healAll', {}], 1000]);
+    expect(title).toBe('S3 returns and unseats S1');
+    const [, count, term] = /^S3 times out (\d+) times, up to term (\d+)$/.exec(headings[2]!)!;
+    expect(+term!).toBe(+count! + 1);
+  });
+
+  test('leave out automatic clients, and close with the state if a fault changes nothing', () => {
+    const { headings } = tellLive([['crash', { server: 4 }], ['crash', { server: 5 }], 1000], { writeRate: 20 });
+    expect(headings).toEqual(['S1 is the leader of term 1', 'S4 and S5 crash', 'S1 is the leader of term 1']);
+  });
+
+  test('are none before the first timeout', () => expect(tell(createHistory(runWith({}, 5, 1))).slides).toEqual([]));
+});

@@ -1,0 +1,190 @@
+/** Makes slides from a run's turning points: a heading, a reason, and the ring with the ballot or the logs. */
+import { type Focus, FOCUS_LIMITS, type FocusView } from '#formats/focus.ts';
+import { STORY_LIMITS } from '#formats/scenario/file/limits.ts';
+import { type ServerNames, withServerNames } from '#formats/server-names.ts';
+import { newsAt } from '#history/news/present.ts';
+import { forkHistory } from '#history/record/fork.ts';
+import type { History } from '#history/record/history.ts';
+import type { Moment } from '#history/record/moment.ts';
+import { worldAt } from '#history/record/replay.ts';
+import { findTurningPoints } from '#history/turning-points/find.ts';
+import { byImportance } from '#history/turning-points/importance.ts';
+import { outlineOf, type ToldPoint } from '#history/turning-points/outline.ts';
+import { entriesOf, partsOf, serversOf, type TurningPoint } from '#history/turning-points/types.ts';
+import type { EventHeading } from '#narration/news/event-heading.ts';
+import { headingOf, type HeadingView } from '#narration/news/heading.ts';
+import { disabledRulesSummary } from '#narration/rules/disabled-rules.ts';
+import type { ClusterView } from '#narration/state/cluster-view.ts';
+import { headlineOf } from '#narration/state/headline.ts';
+import { listOfPoints } from '#narration/turning-points/bridge-text.ts';
+import { openingText, pointText } from '#narration/turning-points/point-text.ts';
+import { joinSentences, type Telling } from '#narration/turning-points/telling.ts';
+import { termAt } from '#raft/core/log.ts';
+import type { World } from '#sim/state/world.ts';
+
+export interface TurningSource {
+  readonly history: History;
+  readonly serverNames: ServerNames | undefined;
+  /** Returns the cluster at the history's present, as the Playground has it. */
+  readonly viewOf: (history: History) => ClusterView;
+}
+
+export interface TurningSlide {
+  readonly moment: Moment;
+  readonly headline: string;
+  readonly note: string;
+  readonly focus: Focus;
+  /** The one of the focus's views that a phone opens on. */
+  readonly mainView: FocusView;
+}
+
+type SlidePicture = Pick<TurningSlide, 'focus' | 'mainView'>;
+type State = Pick<Telling, 'world' | 'view'>;
+
+const MAX_BALLOTS = 3;
+const MAX_MARKED_ENTRIES = 3;
+
+/** Tells the whole recording. A run with nothing to tell has no slides. */
+export function tellTurningPoints(source: TurningSource): { title: string; slides: readonly TurningSlide[] } {
+  const { points, climax, closing } = outlineOf(source.history);
+  let title = '';
+  let previousRemark: string | undefined;
+  const slides = points.map((point, i) => {
+    const telling = tellingOf(
+      source,
+      point,
+      points.slice(0, i).flatMap((told) => [told, ...told.skipped]),
+    );
+    const wording = (point.isOpening ? openingText : pointText)(telling);
+    if (point === climax) title = withServerNames(wording.title ?? wording.text, source.serverNames);
+    const rulesOff = i === 0 ? disabledRulesSummary(telling.world().disabledRules) : '';
+    const remark = wording.remark !== previousRemark && wording.remark;
+    previousRemark = wording.remark;
+    const why = joinSentences(
+      wording.why,
+      rulesOff && `${rulesOff}.`,
+      sentenceAbout('Then', point.skipped, source) || remark,
+    );
+    return slideOf(source, point.moment, { ...wording, why }, pictureOf(point, telling), telling);
+  });
+  if (closing) slides.push(tellClosing(source, closing));
+  return {
+    title: title !== '' && title.length <= STORY_LIMITS.title ? title : (slides.at(-1)?.headline ?? ''),
+    slides,
+  };
+}
+
+/** Tells the most important turning point between two moments, or else what the Playground says at the second. */
+export function tellSection(source: TurningSource, start: Moment, end: Moment): TurningSlide {
+  const state = stateAt(source, end);
+  const points = findTurningPoints(source.history, start, end);
+  const [top] = byImportance(points);
+  if (top === undefined) {
+    const { news, splitVote } = state.view();
+    const shown = end.now >= news.until || (splitVote && news.yieldsToSplit) ? null : news.top;
+    return slideOf(source, end, headingOf(state.view(), shown), pictureOfState(state), state);
+  }
+  const [before, after] = [points.slice(0, points.indexOf(top)), points.slice(points.indexOf(top) + 1)];
+  const wording = pointText(tellingOf(source, top));
+  const why = joinSentences(
+    wording.why,
+    sentenceAbout('This happens after', before, source),
+    sentenceAbout('Then', after, source),
+    points.length === 1 && wording.remark,
+  );
+  return slideOf(source, end, { ...wording, why }, pictureOf(points.at(-1)!, state), state);
+}
+
+/** Returns a point's heading, with the servers' standard names. */
+export const headingOfPoint = (source: Omit<TurningSource, 'serverNames'>, point: TurningPoint): string =>
+  pointText(tellingOf(source, point)).text;
+
+function tellClosing(source: TurningSource, end: Moment): TurningSlide {
+  const state = stateAt(source, end);
+  const { top } = state.view().news;
+  const picture = pictureOfState(state);
+  return top?.catchUps
+    ? slideOf(
+        source,
+        end,
+        headingOf(state.view(), top),
+        { focus: { views: ['cluster', 'logs'] }, mainView: 'logs' },
+        state,
+      )
+    : slideOf(source, end, headingOf(state.view(), null), picture, state);
+}
+
+const sentenceAbout = (opening: string, points: readonly TurningPoint[], source: TurningSource): string =>
+  points.length === 0 ? '' : `${opening} ${listOfPoints(points, (point) => headingOfPoint(source, point))}.`;
+
+const tellingOf = (
+  source: Omit<TurningSource, 'serverNames'>,
+  point: TurningPoint,
+  earlier: readonly TurningPoint[] = [],
+): Telling => ({
+  history: source.history,
+  point,
+  earlier,
+  ...stateAt(source, point.moment),
+});
+
+function stateAt({ history, viewOf }: Omit<TurningSource, 'serverNames'>, moment: Moment): State {
+  let world: World | undefined;
+  let view: HeadingView | undefined;
+  function createView(): HeadingView {
+    const fork = forkHistory(history, moment);
+    const cluster = viewOf(fork);
+    return { ...cluster, headline: headlineOf(cluster), news: newsAt(fork) };
+  }
+  return { world: () => (world ??= worldAt(history, moment)), view: () => (view ??= createView()) };
+}
+
+function slideOf(
+  { serverNames }: TurningSource,
+  moment: Moment,
+  heading: EventHeading,
+  picture: SlidePicture,
+  { view }: State,
+): TurningSlide {
+  const text = withServerNames(heading.text, serverNames);
+  const why = withServerNames(heading.why || `${view().headline.summary}.`, serverNames);
+  if (text.length <= STORY_LIMITS.headline) return { moment, headline: text, note: why, ...picture };
+  const headline = `${text.slice(0, STORY_LIMITS.headline - 1).replace(/,? \S*$/, '')}…`;
+  return { moment, headline, note: `${text}. ${why}`, ...picture };
+}
+
+function pictureOf(point: Omit<ToldPoint, 'skipped'>, state: State): SlidePicture {
+  const { kind, term, candidates } = point.main;
+  const own = partsOf(point, kind);
+  const ballot = (mainView: FocusView): SlidePicture => ({
+    focus: {
+      views: ['cluster', 'votes'],
+      elections: (candidates ?? serversOf(own)).slice(0, MAX_BALLOTS).map((candidate) => ({ candidate, term })),
+    },
+    mainView,
+  });
+  if (point.isOpening) return { focus: { views: ['cluster', 'logs'] }, mainView: 'cluster' };
+  if (kind === 'split') return ballot('votes');
+  if (kind === 'win' || kind === 'candidacy') return ballot('cluster');
+  const entries = entriesOf(kind === 'violation' ? point.parts : own)
+    .slice(0, MAX_MARKED_ENTRIES)
+    .flatMap((entry) => {
+      const holders = state
+        .world()
+        .nodes.filter(({ server }) => termAt(server.persistent.log, entry.index) === entry.term);
+      const marked = kind === 'deletion' ? serversOf(own) : holders.map(({ id }) => id);
+      return marked.map((server) => ({ index: entry.index, server }));
+    })
+    .slice(0, FOCUS_LIMITS.items);
+  const isAboutLogs = entries.length > 0 || ['defeat', 'snapshot', 'read', 'violation', 'commit'].includes(kind);
+  return {
+    focus: { views: ['cluster', 'logs'], ...(entries.length > 0 && { entries }) },
+    mainView: isAboutLogs ? 'logs' : 'cluster',
+  };
+}
+
+function pictureOfState({ world }: State): SlidePicture {
+  const roles = world().nodes.flatMap(({ status, server }) => (status === 'up' ? server.volatile.role.name : []));
+  const isElecting = roles.includes('candidate') && !roles.includes('leader');
+  return { focus: { views: ['cluster', isElecting ? 'votes' : 'logs'] }, mainView: 'cluster' };
+}

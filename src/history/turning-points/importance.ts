@@ -1,0 +1,51 @@
+/** Orders turning points by their kinds, and by what the other points of the run make of them. */
+import type { ServerId } from '#raft/core/types.ts';
+import { entryKey, type Occurrence, partsOf, rankOf, type TurningKind, type TurningPoint } from './types.ts';
+
+/** A server whose futile timeouts have raised its term makes a leader step down. */
+interface Disruption {
+  readonly server: ServerId;
+  readonly timeouts: TurningPoint;
+  readonly stepDown: Occurrence;
+}
+
+const rankAfter = (kind: TurningKind): number => rankOf({ kind }) + 0.5;
+
+export function disruptionIn(point: TurningPoint, all: readonly TurningPoint[]): Disruption | undefined {
+  const [stepDown] = partsOf(point, 'stepDown');
+  const server = stepDown?.news.row.outcomes.find((outcome) => outcome.what === 'adoptsTerm')?.from;
+  if (!stepDown || !server || rankOf(point.main) < rankAfter('deletion')) return undefined;
+  const timeouts = all.findLast(
+    ({ main, moment }) =>
+      moment.events < stepDown.moment.events && (main.kind === 'futileTimeout' || main.kind === 'win'),
+  );
+  // The server may time out once more after it returns.
+  const raisedTerm = ({ server: id, term, news }: Occurrence): boolean =>
+    id === server && term >= stepDown.term - 1 && news.row.outcomes.some(({ what }) => what === 'startsElection');
+  return timeouts && partsOf(timeouts, 'futileTimeout').some(raisedTerm) ? { stepDown, timeouts, server } : undefined;
+}
+
+export const disablesLeader = ({ parts }: TurningPoint): boolean =>
+  parts.some(({ disabledLeader }) => disabledLeader !== undefined);
+
+/** `points` are in the order of time. Of equally important ones, the latest comes first. */
+export function byImportance<Point extends TurningPoint>(points: readonly Point[]): readonly Point[] {
+  const ranks = new Map<Point, number>();
+  const deleted = new Set<string>();
+  const winners = new Map<number, ServerId>();
+  function rankAmongEarlier(point: Point): number {
+    const { kind, term, server, entries } = point.main;
+    if (disruptionIn(point, points)) return rankAfter('deletion');
+    const isOldNews =
+      (kind === 'stepDown' && (winners.get(term) ?? server) !== server) ||
+      (kind === 'deletion' && entries.every((entry) => deleted.has(entryKey(entry))));
+    return isOldNews ? rankAfter('win') : rankOf(point.main);
+  }
+  for (const point of points) {
+    ranks.set(point, rankAmongEarlier(point));
+    const { kind, term, server, entries } = point.main;
+    if (kind === 'win') winners.set(term, server);
+    if (kind === 'deletion') for (const entry of entries) deleted.add(entryKey(entry));
+  }
+  return points.toReversed().sort((a, b) => ranks.get(a)! - ranks.get(b)!);
+}

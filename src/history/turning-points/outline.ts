@@ -1,0 +1,157 @@
+/** Chooses which of a run's turning points get a slide. */
+import { EventMark } from '#sim/state/types.ts';
+import { newsAt } from '../news/present.ts';
+import { findNextEvent } from '../queries/event-search.ts';
+import { forkHistory } from '../record/fork.ts';
+import type { History } from '../record/history.ts';
+import type { Moment } from '../record/moment.ts';
+import { endMoment } from '../record/navigation.ts';
+import { eventById } from '../record/replay.ts';
+import { findTurningPoints } from './find.ts';
+import { byImportance, disablesLeader, disruptionIn } from './importance.ts';
+import { entriesOf, type Occurrence, type TurningPoint } from './types.ts';
+
+export const MAX_TOLD_POINTS = 12;
+/** The other slides are for faults. */
+const MAX_RESULTS = 9;
+const MAX_RESULTS_OF_ONE_KIND = 3;
+
+export interface ToldPoint extends TurningPoint {
+  /** Set if the slide is the state that Live had reached before the user's first action. */
+  readonly isOpening?: true;
+  /** The points after this one that have no slide. */
+  readonly skipped: readonly TurningPoint[];
+}
+
+export interface Outline {
+  readonly points: readonly ToldPoint[];
+  /** The point that gives the run its title. */
+  readonly climax: ToldPoint | undefined;
+  /** The run's end, if its state says something that the last turning point doesn't. */
+  readonly closing: Moment | null;
+}
+
+export function outlineOf(history: History): Outline {
+  const all = withOpening(history, findTurningPoints(history));
+  const kept = all.length <= MAX_TOLD_POINTS ? new Set(all) : mostImportant(all);
+  const positions = all.flatMap((point, i) => (kept.has(point) ? i : []));
+  const points = positions.map((position, i) => ({
+    ...all[position]!,
+    skipped: all.slice(position + 1, positions[i + 1]),
+  }));
+  // Every run starts with an election, so that says little about it.
+  const [climax = points[0]] = byImportance(points.filter(({ main }) => main.kind !== 'win' || main.term > 1));
+  return { points, climax, closing: needsClosing(history, all.at(-1)) ? endMoment(history) : null };
+}
+
+function withOpening(history: History, points: readonly TurningPoint[]): readonly Omit<ToldPoint, 'skipped'>[] {
+  const action = history.end.run.clock === 'auto' ? findNextEvent(history, 0, EventMark.userAction) : null;
+  const count = points.findIndex(
+    ({ main, moment }, i) => moment.events > (action?.id ?? 0) || main.kind !== (i === 0 ? 'win' : 'commit'),
+  );
+  if (count < 1) return points;
+  const parts = points.slice(0, count).flatMap((point) => point.parts);
+  const moment =
+    points[count]!.main.kind === 'fault' ? { events: action!.id, now: action!.at } : points[count - 1]!.moment;
+  return [{ main: points[0]!.main, parts, moment, isOpening: true }, ...points.slice(count)];
+}
+
+/** Keeps the best results with their causes. Faults get the slides that are left, because a few words can name a fault. */
+function mostImportant(points: readonly TurningPoint[]): ReadonlySet<TurningPoint> {
+  const ranked = byImportance(points);
+  const violations = points.filter(({ main }) => main.kind === 'violation');
+  let kept = new Set([
+    points[0]!,
+    points.at(-1)!,
+    ranked[0]!,
+    ...violations,
+    ...ranked.filter(({ main }) => main.kind === 'deletion').slice(0, 1),
+  ]);
+  function keep(group: readonly TurningPoint[], limit: number): void {
+    const larger = new Set([...kept, ...group]);
+    if (larger.size <= limit) kept = larger;
+  }
+  function withCauses(point: TurningPoint): readonly TurningPoint[] {
+    const found = new Set([point]);
+    for (const effect of found)
+      if (found.size <= MAX_TOLD_POINTS) for (const cause of causesOf(effect, points)) found.add(cause);
+    return [...found];
+  }
+  for (const cause of withCauses(ranked[0]!)) keep([cause], MAX_TOLD_POINTS);
+  const results = ranked.filter(
+    ({ main }, i) => main.kind !== 'fault' && ranked[i - MAX_RESULTS_OF_ONE_KIND]?.main.kind !== main.kind,
+  );
+  for (const result of results) keep(withCauses(result), MAX_RESULTS);
+
+  const faultsBeforeSlides = points.filter(({ main }, i) => main.kind === 'fault' && kept.has(points[i + 1]!));
+  const leaderFaults = [...kept].flatMap((win) => (win.main.kind === 'win' && leaderFaultBefore(win, points)) || []);
+  for (const point of [...leaderFaults, ...faultsBeforeSlides, ...ranked.slice(0, 2 * MAX_TOLD_POINTS)])
+    keep([point], MAX_TOLD_POINTS);
+  return kept;
+}
+
+function leaderFaultBefore(win: TurningPoint, points: readonly TurningPoint[]): TurningPoint | undefined {
+  const last = points
+    .slice(0, points.indexOf(win))
+    .findLast((point) => point.main.kind === 'win' || disablesLeader(point));
+  return last?.main.kind === 'win' ? undefined : last;
+}
+
+function causesOf(point: TurningPoint, points: readonly TurningPoint[]): readonly TurningPoint[] {
+  const { kind, term, news } = point.main;
+  const earlier = points.slice(0, points.indexOf(point));
+  const last = (matches: (main: Occurrence) => boolean): readonly TurningPoint[] =>
+    earlier.filter(({ main }) => matches(main)).slice(-1);
+  const winOf = (wonTerm = term): readonly TurningPoint[] =>
+    last((main) => main.kind === 'win' && main.term === wonTerm);
+  const timeouts = disruptionIn(point, points)?.timeouts;
+  if (timeouts) return [timeouts];
+  switch (kind) {
+    case 'violation':
+    case 'deletion': {
+      const indexes = entriesOf(point.parts).map(({ index }) => index);
+      const competingWrites = earlier.filter(
+        ({ main, parts }) =>
+          ['write', 'stuckWrite', 'commit'].includes(main.kind) &&
+          entriesOf(parts).some(({ index }) => indexes.includes(index)),
+      );
+      return [
+        ...winOf(),
+        ...(indexes.length > 0 ? competingWrites : last((main) => main.kind === 'commit' || main.kind === 'violation')),
+      ];
+    }
+    case 'split':
+      return last((main) => main.kind === 'candidacy' && main.term === term);
+    case 'stepDown':
+      return winOf(news.previousTerm);
+    case 'defeat':
+    case 'read':
+      return last((main) => main.kind === 'commit');
+    case 'stuckWrite':
+    case 'commit':
+    case 'write':
+      return winOf();
+    default:
+      return [];
+  }
+}
+
+function needsClosing(history: History, last: TurningPoint | undefined): boolean {
+  const { end } = history;
+  const { events = 0, now = 0 } = last?.moment ?? {};
+  if (end.events <= events) return false;
+  // That a fault changes nothing can be the point of a run.
+  if (last?.main.kind === 'fault' && (end.isClockManual || end.now - now > end.settings.heartbeatInterval)) return true;
+  const isReading = end.clients.pendingOperations.some(
+    ({ readMode, invokeEventId }) => readMode !== null && eventById(history, invokeEventId)!.command !== null,
+  );
+  const isElecting =
+    end.nodes.some(({ status, server }) => status === 'up' && 'votes' in server.volatile.role) &&
+    (last?.main.kind !== 'futileTimeout' || end.isClockManual) &&
+    findNextEvent(history, events, EventMark.roleChange | EventMark.termChange) !== null;
+  return (
+    isReading ||
+    isElecting ||
+    (end.isClockManual && newsAt(forkHistory(history, endMoment(history))).top?.catchUps !== undefined)
+  );
+}

@@ -1,0 +1,51 @@
+/** Reads a history's events once, in order, and keeps their occurrences. A growing run is read only where it is new. */
+import { EventMark, type SimEvent } from '#sim/state/types.ts';
+import type { World } from '#sim/state/world.ts';
+import { countWhile } from '#sim/util/binary-search.ts';
+import { countClientsToCheck } from '../linearizability-check/client-count.ts';
+import { updateLinearization } from '../linearizability-check/verdict.ts';
+import { findNextEvent } from '../queries/event-search.ts';
+import type { History } from '../record/history.ts';
+import { eventById, nearestWorld, replayTo, worldAt } from '../record/replay.ts';
+import { createMemory, type Memory, occurrencesIn } from './occurrences.ts';
+import type { Occurrence } from './types.ts';
+
+interface Scan {
+  readonly occurrences: Occurrence[];
+  readonly memory: Memory;
+  nextEvent: number;
+  /** The world after the last event that needed one. */
+  world: World | null;
+}
+
+const scans = new WeakMap<History, Scan>();
+
+/** Returns the occurrences among the first `eventCount` events, oldest first. */
+export function occurrencesBefore(history: History, eventCount: number): readonly Occurrence[] {
+  const scan = scans.get(history) ?? { occurrences: [], memory: createMemory(), nextEvent: 0, world: null };
+  scans.set(history, scan);
+  if (countClientsToCheck(history) > 0) updateLinearization(history);
+  while (scan.nextEvent < Math.min(eventCount, history.end.events)) {
+    // The count of a vote can end in an event without marks. Otherwise, quiet segments need no replay.
+    const event =
+      scan.memory.campaigners.size > 0
+        ? eventById(history, scan.nextEvent)
+        : findNextEvent(history, scan.nextEvent, ~EventMark.messageLost);
+    scan.nextEvent = event ? event.id + 1 : history.end.events;
+    if (event)
+      scan.occurrences.push(
+        ...occurrencesIn({ history, event, memory: scan.memory, world: () => worldAfter(event, scan, history) }),
+      );
+  }
+  return scan.occurrences.slice(
+    0,
+    countWhile(scan.occurrences, ({ moment }) => moment.events <= eventCount),
+  );
+}
+
+function worldAfter({ id, at }: SimEvent, scan: Scan, history: History): World {
+  const moment = { events: id + 1, now: at };
+  const isNearest = scan.world !== null && scan.world.events >= nearestWorld(history, moment).events;
+  scan.world = isNearest ? replayTo(history, scan.world!, moment) : worldAt(history, moment);
+  return scan.world;
+}

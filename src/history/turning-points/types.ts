@@ -1,0 +1,78 @@
+/** A run's turning points: the few moments that a person would retell. `narration/turning-points` words them. */
+import type { ServerId, Term } from '#raft/core/types.ts';
+import type { EventNews, NamedEntry, News } from '../news/types.ts';
+import type { Moment } from '../record/moment.ts';
+
+/** Most important first. */
+export const TURNING_KINDS = [
+  'violation',
+  /** Of anything but a no-op. */
+  'deletion',
+  'split',
+  /** An election or a pre-vote that is lost to out-of-date logs. */
+  'defeat',
+  'stuckWrite',
+  'stepDown',
+  'win',
+  /** A timeout at a server that is not connected to a majority. */
+  'futileTimeout',
+  'read',
+  'snapshot',
+  /** A fault, a repair, or an operator's change to the cluster. */
+  'fault',
+  'commit',
+  /** A leader appends a user's write, or a follower stores it, before the leader knows that it is committed. */
+  'write',
+  /** The start of an election. It is a turning point only if that vote is split. */
+  'candidacy',
+] as const;
+export type TurningKind = (typeof TURNING_KINDS)[number];
+
+export const rankOf = ({ kind }: { readonly kind: TurningKind }): number => TURNING_KINDS.indexOf(kind);
+
+/** Something that one event did. It depends only on that event and its past. */
+export interface Occurrence {
+  readonly kind: TurningKind;
+  /** Directly after the event. */
+  readonly moment: Moment;
+  /** The event, as the Playground ranks it. */
+  readonly news: EventNews;
+  readonly basis: News['basis'];
+  /** The candidate of an election, the leader of a write, and otherwise the server at which the event happened. */
+  readonly server: ServerId;
+  readonly term: Term;
+  /** The position among the run's commands of the step that has the event. Null outside of steps, or while time passes. */
+  readonly step: number | null;
+  /** The writes and configurations that the event appends, stores, commits or deletes. */
+  readonly entries: readonly NamedEntry[];
+  /** For a split vote. */
+  readonly candidates?: readonly ServerId[];
+  /** For a win, the start of its election. */
+  readonly candidacy?: EventNews;
+  /** For a fault, the leader that it stops or cuts off from its majority. */
+  readonly disabledLeader?: ServerId;
+}
+
+/** Neighboring occurrences that a person would tell as one. */
+export interface TurningPoint {
+  /** The part that the heading tells. */
+  readonly main: Occurrence;
+  /** Oldest first, including `main`. */
+  readonly parts: readonly Occurrence[];
+  /** After the last part, or at the end of that part's step. */
+  readonly moment: Moment;
+}
+
+export const partsOf = ({ parts }: TurningPoint, ...kinds: readonly TurningKind[]): readonly Occurrence[] =>
+  parts.filter(({ kind }) => kinds.includes(kind));
+
+export const entryKey = ({ index, term }: Pick<NamedEntry, 'index' | 'term'>): string => `${index}.${term}`;
+
+/** Returns each entry once, by ascending index. */
+export const entriesOf = (parts: readonly Occurrence[]): readonly NamedEntry[] =>
+  [...new Map(parts.flatMap(({ entries }) => entries).map((entry) => [entryKey(entry), entry])).values()].sort(
+    (a, b) => a.index - b.index,
+  );
+
+export const serversOf = (parts: readonly Occurrence[]): readonly ServerId[] =>
+  [...new Set(parts.map(({ server }) => server))].sort((a, b) => a - b);

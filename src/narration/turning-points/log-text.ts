@@ -1,0 +1,170 @@
+/** Words the turning points of writes: how they are stored, committed and deleted. */
+import type { EntrySpan, EventNews, NamedEntry } from '#history/news/types.ts';
+import { momentBefore } from '#history/record/navigation.ts';
+import { worldAt } from '#history/record/replay.ts';
+import { isCopy } from '#history/turning-points/fold.ts';
+import { entriesOf, entryKey, type Occurrence, partsOf, serversOf } from '#history/turning-points/types.ts';
+import { termAt } from '#raft/core/log.ts';
+import { hasQuorum } from '#raft/core/quorum.ts';
+import type { ServerId } from '#raft/core/types.ts';
+import { isFromStartingLogs } from '#sim/analysis/commitment.ts';
+import { quorumStatusAt } from '#sim/analysis/connectivity.ts';
+import type { QuorumStatus } from '#sim/analysis/quorum-status.ts';
+import { commitsAt } from '#sim/state/commits.ts';
+import { nodeOf, type World } from '#sim/state/world.ts';
+import { formatList, plural, pluralize, shortServerNames } from '#sim/util/english.ts';
+import { commandName } from '../core/names.ts';
+import { joinSentences, playgroundHeading, type PointText, serversThat, type Telling } from './telling.ts';
+
+const MAX_NAMED_WRITES = 3;
+
+/** Lists writes by their commands, and counts them if there are many. All configurations are one item. */
+function itemsOf(entries: readonly NamedEntry[], opensSentence = false): readonly string[] {
+  const writes = entries.filter(({ kind }) => kind === 'command').map(({ text }) => commandName(text));
+  const names = writes.length > MAX_NAMED_WRITES ? [writes[0]!, `${writes.length - 1} later writes`] : writes;
+  const article = opensSentence && writes.length === 0 ? 'A' : 'a';
+  return writes.length < entries.length ? [...names, `${article} new configuration`] : names;
+}
+
+const namesOf = (entries: readonly NamedEntry[]): string => formatList(itemsOf(entries), 'and');
+
+function entriesThat(entries: readonly NamedEntry[], singularVerb: string, pluralVerb: string): string {
+  const items = itemsOf(entries, true);
+  return `${formatList(items, 'and')} ${plural(items.length, singularVerb, pluralVerb)}`;
+}
+
+const spanAround = (entries: readonly NamedEntry[]): EntrySpan => ({
+  firstIndex: entries[0]!.index,
+  lastIndex: entries.at(-1)!.index,
+  entries,
+});
+
+const isCommitted = ({ ghostState }: World, { index, term }: NamedEntry): boolean =>
+  ghostState !== null && commitsAt(ghostState, index).some(({ entry }) => entry.term === term);
+
+const holdersOf = ({ nodes }: World, { index, term }: NamedEntry): readonly ServerId[] =>
+  nodes.flatMap(({ id, server }) => (termAt(server.persistent.log, index) === term ? id : []));
+
+const countText = ({ agreedCount, voterCount, group }: QuorumStatus): string =>
+  `${agreedCount} of ${pluralize(voterCount, 'voter', 'voters')}${group ? ` in C_${group}` : ''}`;
+
+/** Returns '' if the point has no commit. With a rule off, commitIndex can pass an entry that is not committed. */
+export function commitClause({ point, world }: Telling): string {
+  const commits = partsOf(point, 'commit');
+  const entries = entriesOf(commits);
+  if (entries.length === 0) return '';
+  return entries.every((entry) => isCommitted(world(), entry))
+    ? `${entriesThat(entries, 'is', 'are')} committed`
+    : `S${commits.at(-1)!.server} treats ${namesOf(entries)} as committed`;
+}
+
+export function commitText(telling: Telling): PointText {
+  const { main } = telling.point;
+  const commits = partsOf(telling.point, 'commit');
+  const entries = entriesOf(commits);
+  const { firstCountedIndex } = commits[0]!.news.committed!;
+  const last = entries.at(-1)!;
+  const span = spanAround(
+    entries.every(({ kind }) => kind === 'configuration') && last.term === main.term ? [last] : entries,
+  );
+  // The reason for an entry from an earlier term names the later entries that were counted.
+  const lastIndex = span.firstIndex < firstCountedIndex ? main.news.committed!.lastIndex : span.lastIndex;
+  const committed = { ...span, lastIndex, firstCountedIndex: Math.max(firstCountedIndex, span.firstIndex) };
+  const configuration = entries.findLast(({ kind }) => kind === 'configuration');
+  return {
+    text: commitClause(telling),
+    why: playgroundHeading(main, { committed }).why,
+    ...(configuration && { remark: `The configuration is ${configuration.text}.` }),
+  };
+}
+
+export function writeText({ point: { main, parts }, world }: Telling): PointText {
+  const entries = entriesOf(parts);
+  const last = entries.at(-1)!;
+  const copiesOf = (entry: NamedEntry): readonly Occurrence[] =>
+    parts.filter((part) => isCopy(part) && part.entries.map(entryKey).includes(entryKey(entry)));
+  const followers = [...new Set(copiesOf(last).map(({ news }) => news.row.server))].sort((a, b) => a - b);
+  const named =
+    followers.length === 0
+      ? entriesOf(parts.filter((part) => !isCopy(part)))
+      : entries.filter((entry) => followers.every((id) => copiesOf(entry).some(({ news }) => news.row.server === id)));
+  const committed = entries.filter((entry) => isCommitted(world(), entry));
+  return {
+    text: `S${main.server} ${followers.length === 0 ? `appends ${namesOf(named)}` : `replicates ${namesOf(named)} to ${shortServerNames(followers)}`}`,
+    why: joinSentences(
+      committed.length > 0 &&
+        `${entriesThat(committed, 'is', 'are')} committed${nodeOf(world(), main.server).server.volatile.commitIndex < committed[0]!.index ? `, but S${main.server} doesn’t know that yet` : ''}.`,
+      !committed.includes(last) && whyUncommitted(last, main, world()),
+    ),
+  };
+}
+
+function whyUncommitted(entry: NamedEntry, { server, term }: Occurrence, world: World): string {
+  const [name, holders] = [namesOf([entry]), holdersOf(world, entry)];
+  if (holders.every((id) => id === server)) return `No other server has ${name} yet.`;
+  const status = quorumStatusAt(world, nodeOf(world, server), holders);
+  const count = `${countText(status)} ${plural(status.agreedCount, 'has', 'have')} ${name}`;
+  if (!hasQuorum(status)) return `Only ${count}, and a commit needs ${status.needed}.`;
+  return entry.term < term
+    ? `${count}, but it is from term ${entry.term}. A majority commits only an entry from the leader’s own term.`
+    : `${count}, but it is not committed yet.`;
+}
+
+export function stuckWriteText({ point }: Telling): PointText {
+  const { main } = point;
+  const entries = entriesOf(partsOf(point, 'stuckWrite'));
+  const { text, why } = playgroundHeading(main);
+  return {
+    text,
+    why: joinSentences(
+      why,
+      entries.length > 1 && `S${main.server} has also accepted ${namesOf(entries.slice(0, -1))}.`,
+    ),
+  };
+}
+
+/** Leaves the no-ops out of a deletion, so that its heading can name the writes. */
+export const withoutNoOps = ({ news, entries, kind }: Occurrence): EventNews =>
+  kind === 'deletion' && news.deleted ? { ...news, deleted: spanAround(entries) } : news;
+
+export function deletionText(telling: Telling): PointText {
+  const { point, history } = telling;
+  const deletions = partsOf(point, 'deletion');
+  const first = deletions[0]!;
+  const entries = entriesOf(deletions);
+  const stepDowns = partsOf(point, 'stepDown').filter(({ moment }) =>
+    deletions.every((deletion) => deletion.moment.events !== moment.events),
+  );
+  const others = [...stepDowns, ...deletions.slice(1)].map(withoutNoOps);
+  // A leader often rejects the request that makes it step down, and deletes its entries for a later one.
+  const isOneServer = serversOf([...stepDowns, ...deletions]).length === 1 && deletions.length === 1;
+  const { row } = first.news;
+  const adoptions = stepDowns.flatMap(({ news }) => news.row.outcomes.filter(({ what }) => what === 'adoptsTerm'));
+  const { text, why } = playgroundHeading(first, {
+    ...withoutNoOps(first),
+    ...(isOneServer ? { row: { ...row, outcomes: [...row.outcomes, ...adoptions] } } : { others }),
+  });
+  const isNamed = (entry: NamedEntry): boolean => `${text} ${why}`.includes(namesOf([entry]));
+  const commit = commitClause(telling);
+  const losers = deletions.filter((deletion) => namesOf(deletion.entries) === namesOf(first.entries));
+  return {
+    text,
+    why: joinSentences(
+      why,
+      !entries.every(isNamed) && `That removes ${namesOf(entries)}.`,
+      surpriseOf(first, worldAt(history, momentBefore(history, row.id))),
+    ),
+    ...(commit && { remark: `${commit}.` }),
+    title: `${serversThat(serversOf(losers), 'loses', 'lose')} ${namesOf(first.entries)}`,
+  };
+}
+
+/** Returns '' if the first deleted entry had reached only a minority, as usual. */
+function surpriseOf({ entries, server }: Occurrence, before: World): string {
+  const entry = entries[0]!;
+  if (isFromStartingLogs(before, entry) || entry.kind !== 'command') return '';
+  if (isCommitted(before, entry)) return `${namesOf([entry])} had been committed.`;
+  const status = quorumStatusAt(before, nodeOf(before, server), holdersOf(before, entry));
+  if (!hasQuorum(status) || 2 * status.agreedCount <= status.voterCount) return '';
+  return `A majority had stored ${namesOf([entry])}, but that commits an entry only in the term that created it.`;
+}

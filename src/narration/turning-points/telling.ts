@@ -1,0 +1,35 @@
+import type { EventNews } from '#history/news/types.ts';
+import type { History } from '#history/record/history.ts';
+import type { Occurrence, TurningPoint } from '#history/turning-points/types.ts';
+import type { ServerId } from '#raft/core/types.ts';
+import type { World } from '#sim/state/world.ts';
+import { capitalize, plural, shortServerNames } from '#sim/util/english.ts';
+import { type EventHeading, eventHeading } from '../news/event-heading.ts';
+import type { HeadingView } from '../news/heading.ts';
+
+/** A turning point with what its words depend on. The functions describe its moment, and may take a replay. */
+export interface Telling {
+  readonly history: History;
+  readonly point: TurningPoint;
+  /** The points that the reader has been told before. */
+  readonly earlier: readonly TurningPoint[];
+  readonly world: () => World;
+  readonly view: () => HeadingView;
+}
+
+export interface PointText extends EventHeading {
+  /** A further sentence, which a slide may leave out. */
+  readonly remark?: string;
+  /** The title of a run that is about this point, if it differs from `text`. */
+  readonly title?: string;
+}
+
+export const playgroundHeading = ({ news, basis }: Occurrence, changes: Partial<EventNews> = {}): EventHeading =>
+  eventHeading({ ...news, ...changes }, basis);
+
+/** "S1 crashes", or "S1 and S2 crash". */
+export const serversThat = (servers: readonly ServerId[], singularVerb: string, pluralVerb: string): string =>
+  `${capitalize(shortServerNames(servers))} ${plural(servers.length, singularVerb, pluralVerb)}`;
+
+export const joinSentences = (...sentences: readonly (string | false | undefined)[]): string =>
+  sentences.filter(Boolean).join(' ');

@@ -1,0 +1,245 @@
+/**
+ * Judges the sentences that only slides have, by the servers' states. `heading-oracle.ts` judges those that the Playground
+ * says too. Neither uses the code that finds or words turning points.
+ */
+import { configurationOf } from '#raft/core/configuration.ts';
+import { type Entry, entryAt, lastIndex, lastTerm, termAt } from '#raft/core/log.ts';
+import { isMajority } from '#raft/core/quorum.ts';
+import type { Server } from '#raft/core/types.ts';
+import { isCommitted } from '#sim/analysis/commitment.ts';
+import { entryText } from '#sim/analysis/configuration.ts';
+import type { SimEvent } from '#sim/state/types.ts';
+import { isCut, nodeOf, type World } from '#sim/state/world.ts';
+import {
+  campaigns,
+  deletedIndexes,
+  type Evidence,
+  idsIn,
+  isCommand,
+  isTrueHeading,
+  logAfter,
+  mayCountReplicas,
+  roleOf,
+  SERVERS,
+  stepsDown,
+  termOf,
+  wins,
+} from './heading-oracle.ts';
+
+export interface SlideEvidence extends Evidence {
+  readonly headline: string;
+  readonly worldAfter: (eventCount: number) => World;
+}
+
+export const writesIn = (text: string): readonly string[] => text.match(/\b\w+[=+]\w+/g) ?? [];
+
+export const deletedEntries = (event: SimEvent): readonly Entry[] =>
+  deletedIndexes(event).map((index) => entryAt(event.before!.persistent.log, index)!);
+
+function entriesIn({ persistent: { log } }: Server): readonly Entry[] {
+  return Array.from({ length: log.length }, (_, i) => entryAt(log, log.base.index + i + 1)!);
+}
+
+const stores = ({ persistent }: Server, { index, term }: Entry): boolean => termAt(persistent.log, index) === term;
+const gainedEntries = (event: SimEvent): readonly Entry[] =>
+  event.before && logAfter(event) !== event.before.persistent.log
+    ? entriesIn(event.beforeCompaction ?? event.after!).filter((entry) => !stores(event.before!, entry))
+    : [];
+const pastOf = ({ allEvents, world }: Evidence): readonly SimEvent[] => allEvents.slice(0, world.events);
+/** Several entries can have the same command. */
+const entriesNamed = (name: string, evidence: Evidence): readonly Entry[] =>
+  pastOf(evidence)
+    .flatMap(gainedEntries)
+    .filter((entry) => entryText(entry) === name);
+const holdersOf = ({ nodes }: World, entry: Entry): readonly number[] =>
+  nodes.filter(({ server }) => stores(server, entry)).map(({ id }) => id);
+const configurationAt = (world: World, id: number) => configurationOf(nodeOf(world, id).server, world.options);
+const subjectOf = ({ headline }: SlideEvidence): number => idsIn(headline)[0]!;
+
+const isConnected = (world: World, id: number): boolean =>
+  nodeOf(world, id).status === 'up' &&
+  isMajority(
+    configurationAt(world, id),
+    (peer) => nodeOf(world, peer).status === 'up' && !isCut(world, id, peer) && !isCut(world, peer, id),
+  );
+
+const eachDid = (servers: string, { events }: Evidence, did: (event: SimEvent) => boolean): boolean =>
+  idsIn(servers).every((id) => events.some((event) => event.server === id && did(event)));
+const eachGained = (servers: string, names: string, evidence: Evidence): boolean =>
+  writesIn(names).every((name) => eachDid(servers, evidence, (e) => gainedEntries(e).map(entryText).includes(name)));
+
+/** Returns the timeouts of the servers at which they were cut off. */
+const futileTimeouts = (servers: string, evidence: SlideEvidence): readonly SimEvent[] =>
+  pastOf(evidence).filter(
+    (e) =>
+      e.timer === 'election' &&
+      idsIn(servers).includes(e.server) &&
+      !isConnected(evidence.worldAfter(e.id + 1), e.server),
+  );
+
+type Claim = readonly [pattern: string, isTrue: (evidence: SlideEvidence, ...groups: string[]) => boolean];
+
+/** The first pattern that matches a whole sentence decides. */
+const CLAIMS: readonly Claim[] = [
+  [`(${SERVERS}) (?:both|all) become candidates`, (ev, servers) => eachDid(servers, ev, campaigns)],
+  [
+    'Each .*votes for itself in term (\\d+), before .*',
+    (ev, term) => eachDid(ev.headline, ev, (e) => campaigns(e) && termOf(e.after) === +term),
+  ],
+  [
+    '(?:The vote was also split in terms? (.*)|the vote of term (\\d+) is split)',
+    (ev, ...terms) =>
+      terms
+        .join()
+        .match(/\d+/g)!
+        .every((term) => pastOf(ev).filter((e) => campaigns(e) && termOf(e.after) === +term).length > 1),
+  ],
+  ['(S\\d+) wins term (\\d+)', (ev, id, term) => eachDid(id, ev, (e) => wins(e) && termOf(e.after) === +term)],
+  [
+    `It leads term (\\d+) with the votes? of (${SERVERS})(, whose .*)?`,
+    (ev, term, voters, aboutLogs) =>
+      eachDid(voters, { ...ev, events: pastOf(ev) }, ({ envelope, before, after }) => {
+        if (envelope?.body.type !== 'RequestVoteRequest' || after?.persistent.votedFor !== subjectOf(ev)) return false;
+        const { log } = before!.persistent;
+        const lead = lastTerm(log) - envelope.body.lastLogTerm || lastIndex(log) - envelope.body.lastLogIndex;
+        return termOf(after) === +term && (!aboutLogs || lead <= 0);
+      }),
+  ],
+  [
+    'S(\\d+) (timed out|became a candidate) after the leader S(\\d+) (crashed|stopped|lost contact with a majority)',
+    (ev, id, verb, leader, fault) => {
+      const start = pastOf(ev).findLast((e) => e.server === +id && campaigns(e))!;
+      const isFault = (e: SimEvent): boolean =>
+        roleOf(nodeOf(ev.worldAfter(e.id), +leader).server) === 'leader' &&
+        (fault === 'crashed'
+          ? isCommand(e, 'crash') && e.server === +leader
+          : !isConnected(ev.worldAfter(e.id + 1), +leader));
+      return (
+        (verb !== 'timed out' || start.timer === 'election') &&
+        ev.allEvents.slice(0, start.id).findLast((e) => e.command && isFault(e)) !== undefined
+      );
+    },
+  ],
+  [
+    'S(\\d+) (?:still believes that it leads|is the leader of) term (\\d+)',
+    ({ world }, id, term) => {
+      const { server, status } = nodeOf(world, +id);
+      return status === 'up' && roleOf(server) === 'leader' && termOf(server) === +term;
+    },
+  ],
+  [
+    `(${SERVERS}) steps? down on seeing the higher term`,
+    (ev, servers) => eachDid(servers, ev, (e) => stepsDown(e) && termOf(e.after) > termOf(e.before)),
+  ],
+  [
+    `(${SERVERS}) times? out(?: twice| (\\d+) times| without a majority|)(?: in all)?(?:, up to term (\\d+))?`,
+    (ev, servers, count = '1', term) => {
+      const timeouts = futileTimeouts(servers, ev);
+      return timeouts.length >= +count && (!term || timeouts.some((e) => termOf(e.after) === +term));
+    },
+  ],
+  [
+    '(?:It|They) can’t exchange messages with a majority, .*',
+    ({ world, headline }) => idsIn(headline).every((id) => !isConnected(world, id)),
+  ],
+  [
+    'No server can exchange messages with a majority',
+    ({ world }) => world.nodes.every(({ id }) => !isConnected(world, id)),
+  ],
+  [`(${SERVERS}) (crash|restart)`, (ev, servers, name) => eachDid(servers, ev, (e) => isCommand(e, name))],
+  ['(S\\d+) (?:appends|has also accepted) (.*)', (ev, id, names) => eachGained(id, names, ev)],
+  [`S\\d+ replicates (.*) to (${SERVERS})`, (ev, names, servers) => eachGained(servers, names, ev)],
+  [
+    'No other server has (\\S+) yet',
+    (ev, name) => entriesNamed(name, ev).some((entry) => holdersOf(ev.world, entry).join() === `${subjectOf(ev)}`),
+  ],
+  [
+    '(Only )?(\\d+) of (\\d+) voters ha(?:s|ve) (\\S+), (?:and a commit needs \\d+|but it is from term (\\d+))',
+    (ev, only, count, size, name, term) => {
+      const { voters } = configurationAt(ev.world, subjectOf(ev));
+      return (
+        voters.length === +size &&
+        (!only || 2 * +count <= +size) &&
+        entriesNamed(name, ev).some(
+          (entry) =>
+            !isCommitted(ev.world, entry) &&
+            (!term || entry.term === +term) &&
+            holdersOf(ev.world, entry).filter((id) => voters.includes(id)).length === +count,
+        )
+      );
+    },
+  ],
+  [
+    '(.*) (?:is|are|had been) committed(?: with it| with them|, but S(\\d+) doesn’t know that yet)?',
+    (ev, names, unaware) =>
+      writesIn(names).every((name) =>
+        entriesNamed(name, ev).some(
+          (entry) =>
+            isCommitted(ev.world, entry) &&
+            (!unaware || nodeOf(ev.world, +unaware).server.volatile.commitIndex < entry.index),
+        ),
+      ),
+  ],
+  [
+    '.* acknowledged (it|them|.*), (?:so (S\\d+) advances commitIndex to \\d+|from (S\\d+)’s own term)',
+    (ev, object, ...leader) =>
+      writesIn(['it', 'them'].includes(object) ? ev.headline : object).every((name) =>
+        entriesNamed(name, ev).some(({ index }) =>
+          eachDid(leader.join(), ev, (e) => e.before !== null && mayCountReplicas(e, [index])),
+        ),
+      ),
+  ],
+  [
+    `(${SERVERS}) (steps down and )?(?:deletes?|loses?) (\\w+[=+].*|entr.*)`,
+    (ev, servers, stepDown, names) =>
+      (!stepDown || eachDid(servers, ev, stepsDown)) &&
+      eachDid(
+        servers,
+        ev,
+        (e) =>
+          deletedIndexes(e).length > 0 &&
+          writesIn(names).every((name) => deletedEntries(e).map(entryText).includes(name)) &&
+          (!names.startsWith('entr') || names.match(/\d+/g)!.every((index) => deletedIndexes(e).includes(+index))),
+      ),
+  ],
+  [
+    '(S\\d+) deletes its entries from index (\\d+) on',
+    (ev, id, index) => eachDid(id, ev, (e) => deletedIndexes(e)[0] === +index),
+  ],
+  [
+    'A majority had stored (\\S+), but .*',
+    (ev, name) =>
+      ev.events.some((e) =>
+        deletedEntries(e).some((entry) => {
+          const before = ev.worldAfter(e.id);
+          return (
+            entryText(entry) === name &&
+            !isCommitted(before, entry) &&
+            isMajority(configurationAt(before, e.server), (id) => holdersOf(before, entry).includes(id))
+          );
+        }),
+      ),
+  ],
+  [
+    'C(\\d+) (?:reads \\w+=(\\w+) from|finds no value for \\w+ at) S\\d+',
+    ({ events }, client, value = '') =>
+      events.some(
+        ({ operation: read }) =>
+          read?.readMode && read.outcome === 'done' && read.client === +client && read.result === value,
+      ),
+  ],
+];
+
+export const SLIDE_PATTERNS: readonly RegExp[] = CLAIMS.map(([pattern]) => new RegExp(`^${pattern}$`));
+
+/** The sentence has no period at its end. */
+export function isTrueSentence(sentence: string, evidence: SlideEvidence): boolean {
+  const position = SLIDE_PATTERNS.findIndex((pattern) => pattern.test(sentence));
+  const isAboutLinks = /^The (network|link)|is isolated$/.test(sentence);
+  return position < 0
+    ? isTrueHeading(`${sentence}. `, {
+        ...evidence,
+        events: evidence.events.filter(({ after }) => isAboutLinks || after !== null),
+      })
+    : CLAIMS[position]![1](evidence, ...SLIDE_PATTERNS[position]!.exec(sentence)!.slice(1));
+}
