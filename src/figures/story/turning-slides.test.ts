@@ -81,7 +81,7 @@ describe('the slides of steps', () => {
   const S3_BEHIND = ['servers: 3', 'elect S1', 'crash S3', 'write', 'write', 'replicate'];
 
   test('say why a candidate with an out-of-date log loses', () => {
-    const { title, texts } = tellStory(...S3_BEHIND, 'restart S3', 'S3 wins with votes from S1 and S2');
+    const { title, texts } = tellStory(...S3_BEHIND, 'restart S3', 'ask everyone to vote for S3');
     expect(title).toBe('S3 can’t win with an out-of-date log');
     expect(texts.at(-1)).toMatch(
       /^S3 loses the election \| S1 and S2 deny their votes, because S3’s log is less up-to-date\. S1 steps down/,
