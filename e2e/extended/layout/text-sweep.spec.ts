@@ -78,7 +78,7 @@ const scenarios = readdirSync(libraryFolder, { recursive: true, encoding: 'utf8'
 
 async function waitForPlayground(page: Page): Promise<void> {
   const restingPicture = new StepsPage(page).picture.and(page.locator('[aria-busy=false]'));
-  await expect(page.getByRole('heading', { name: 'Latest key event' }).or(restingPicture)).toBeAttached();
+  await expect(page.getByRole('heading', { name: 'The story so far' }).or(restingPicture)).toBeAttached();
 }
 
 const testWithSharedPage = createTestWithSharedPage();

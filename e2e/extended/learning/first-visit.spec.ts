@@ -13,17 +13,16 @@ test('after the welcome, the Playground has at most 29 controls', async ({ page 
   await page.keyboard.press('1');
   await page.keyboard.press('Escape');
   // The count must not depend on whether the explanation names a rule.
-  const why = page.getByRole('group', { name: 'Why?' });
-  await expect(async () => {
-    await page.getByRole('button', { name: 'Next key event' }).click();
-    await expect(why).not.toContainText('Latest key event');
-    await page.keyboard.press('Escape');
-    await expect(why).toContainText('Latest key event');
-    await expect(why.getByText(/§/)).toBeVisible({ timeout: 2000 });
-  }).toPass();
+  const story = page.getByRole('group', { name: 'The story so far' });
+  await story.getByRole('button', { name: /wins the election/ }).click();
+  await expect(story.getByText(/§/)).toBeVisible();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('End');
   await expect(page.getByRole('region', { name: /^Timeline/ })).toBeVisible();
   const labels = await controlsOf(page).allInnerTexts();
-  expect(labels.length, labels.join(', ')).toBeLessThanOrEqual(29);
+  // Like log entries, turning points are the run's content.
+  const pointCount = await story.getByRole('listitem').count();
+  expect(labels.length - pointCount, labels.join(', ')).toBeLessThanOrEqual(29);
 });
 
 test('a first visit has at most 23 controls, and on a phone the tour is finished by tapping', async ({ page }) => {

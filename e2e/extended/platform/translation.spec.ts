@@ -85,7 +85,7 @@ test('a translated Playground, lesson and presentation show what untranslated on
   await pair.step('a crash', press('2', 'c'), 'The cluster has no leader');
   await pair.step('a scenario', open('leader-isolated?view=cluster'), 'An isolated leader rejoins');
   await pair.step('its end', press('ArrowRight', 'End'), 'S2 is the leader of term 2');
-  await pair.step('Live', (page) => new ClusterPage(page).switchToLive(), 'Latest key event');
+  await pair.step('Live', (page) => new ClusterPage(page).switchToLive(), 'The story so far');
   await pair.step('its events', (page) => new ClusterPage(page).openPanel('Events'), 'S1 deletes entries 3 to 5');
   await pair.step('another scenario', open('stale-read?view=cluster'), 'Reading from a deposed leader');
   await pair.step('a violation', press('End'), 'Stale read: C1 got x=1');

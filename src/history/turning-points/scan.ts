@@ -6,7 +6,7 @@ import { countClientsToCheck } from '../linearizability-check/client-count.ts';
 import { updateLinearization } from '../linearizability-check/verdict.ts';
 import { findNextEvent } from '../queries/event-search.ts';
 import type { History } from '../record/history.ts';
-import { eventById, nearestWorld, replayTo, worldAt } from '../record/replay.ts';
+import { eventById, nearestWorld, replayTo, segmentOf, worldAt } from '../record/replay.ts';
 import { createMemory, type Memory, occurrencesIn } from './occurrences.ts';
 import type { Occurrence } from './types.ts';
 
@@ -22,10 +22,22 @@ const scans = new WeakMap<History, Scan>();
 
 /** Returns the occurrences among the first `eventCount` events, oldest first. */
 export function occurrencesBefore(history: History, eventCount: number): readonly Occurrence[] {
+  scanUntil(history, eventCount, () => false);
+  const { occurrences } = scans.get(history)!;
+  return occurrences.slice(
+    0,
+    countWhile(occurrences, ({ moment }) => moment.events <= eventCount),
+  );
+}
+
+/** Returns false if the time ran out first. The next call continues from there. */
+export function scanUntil(history: History, eventCount: number, isOutOfTime: () => boolean): boolean {
   const scan = scans.get(history) ?? { occurrences: [], memory: createMemory(), nextEvent: 0, world: null };
   scans.set(history, scan);
   if (countClientsToCheck(history) > 0) updateLinearization(history);
+  const firstSegment = segmentOf(history, scan.nextEvent);
   while (scan.nextEvent < Math.min(eventCount, history.end.events)) {
+    if (segmentOf(history, scan.nextEvent) > firstSegment && isOutOfTime()) return false;
     // The count of a vote can end in an event without marks. Otherwise, quiet segments need no replay.
     const event =
       scan.memory.campaigners.size > 0
@@ -37,10 +49,7 @@ export function occurrencesBefore(history: History, eventCount: number): readonl
         ...occurrencesIn({ history, event, memory: scan.memory, world: () => worldAfter(event, scan, history) }),
       );
   }
-  return scan.occurrences.slice(
-    0,
-    countWhile(scan.occurrences, ({ moment }) => moment.events <= eventCount),
-  );
+  return true;
 }
 
 function worldAfter({ id, at }: SimEvent, scan: Scan, history: History): World {

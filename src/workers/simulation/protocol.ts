@@ -66,6 +66,22 @@ export interface SimulationApi
     StoryTextApi,
     RangeExportApi {}
 
+/** The turning points around the present, oldest first. */
+export interface StorySoFar {
+  readonly points: readonly ListedTurningPoint[];
+  /** The number of points before the first listed one. */
+  readonly omittedCount: number;
+}
+
+export interface ListedTurningPoint {
+  /** It stays the same while the point grows, as when a write is committed. */
+  readonly id: number;
+  readonly moment: Moment;
+  readonly heading: string;
+  /** The event that the heading tells. */
+  readonly row: EventRow;
+}
+
 /** The failures that the page expects. It has its own text for the kinds that come without a message. */
 export type SimulationErrorKind =
   | 'badRun'
@@ -157,6 +173,8 @@ export interface QueryApi {
   /** Null if the message has not been sent by the current moment. */
   getMessageDetail(params: { readonly message: MessageId }): MessageDetail | null;
   explain(params: { readonly question: ExplanationQuery }): Explanation;
+  /** `includesLater` adds what is recorded after the present. Repeat the request while it is unfinished. */
+  getStorySoFar(params: { readonly includesLater: boolean }): StorySoFar | 'unfinished';
   getRuleCounts(): readonly RuleCount[];
   getServerKnowledge(params: { readonly server: ServerId }): ServerKnowledge;
   getStateHash(): number;

@@ -33,6 +33,9 @@ export function createSimulationService(wallClock: () => number, historyOptions:
     (await import('./methods/client-history.ts')).createClientHistoryMethods(context),
   );
   const loadScenarios = lazyChunk(async () => (await import('./methods/scenarios.ts')).createScenarioMethods(context));
+  const loadStorySoFar = lazyChunk(async () =>
+    (await import('./methods/story-so-far.ts')).createStorySoFarMethods(context),
+  );
   const loadPuzzles = lazyChunk(async () => (await import('./methods/puzzles.ts')).puzzleMethods);
   const loadBoards = lazyChunk(async () =>
     (await import('./methods/boards.ts')).createBoardMethods(context.startDeadline),
@@ -91,6 +94,7 @@ export function createSimulationService(wallClock: () => number, historyOptions:
     ),
     ...lazyMethods(loadScenarios, ['playScenario', 'playEndings', 'previewScenario'], 'badRequest'),
     ...lazyMethods(loadStoryText, ['playStoryText', 'updateStoryText', 'getStoryWords'], 'badRequest'),
+    ...lazyMethods(loadStorySoFar, ['getStorySoFar'], 'badRequest'),
     ...lazyMethods(loadPuzzles, ['generatePuzzle'], 'badRequest'),
     ...lazyMethods(loadLessons, ['getScene', 'getClip'], 'badRequest'),
     ...lazyMethods(loadLevels, ['getLevelSetup'], 'badRequest'),

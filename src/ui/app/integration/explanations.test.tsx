@@ -131,8 +131,8 @@ test('a closed panel explains nothing during playback, and catches up when it op
   await press('\\');
   await user.click(button('Play'));
   await waitUntil(() => expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent('wins the election'));
-  expect(panel('Details')).not.toHaveTextContent(/Latest key event: S\d/);
+  expect(panel('Details')).not.toHaveTextContent(/wins the election/);
   await press('\\');
-  await waitUntil(() => expect(panel('Details')).toHaveTextContent(/Latest key event: S\d/));
+  await waitUntil(() => expect(panel('Details')).toHaveTextContent(/wins the election/));
   expect(button('Pause')).toBeVisible();
 });

@@ -65,12 +65,34 @@ test('the headline and Details say what each step did, until something else move
   expect(status()).toContain('The first server to time out');
 });
 
-test('the latest key event follows a command immediately, even during playback', async () => {
+test('the story so far follows a command immediately, even during playback', async () => {
   await openCluster({ servers: 3 });
   await press('1', 't', 'Escape', 'Space', 'k', '1', '2');
   // During playback, the page shows the cut a few frames later.
   await waitUntil(() => expect(button('Heal')).toBeVisible());
-  expect(screen.getByRole('heading', { name: /^Latest key event/ })).toHaveTextContent('You cut');
+  expect(screen.getByRole('list', { name: 'Turning points' })).toHaveTextContent('The link between S1 and S2 is cut');
+});
+
+test('a click on a turning point goes there, keeps the later ones, and leads to its rule and its causes', async () => {
+  const heading = () => screen.getByRole('heading', { level: 1 });
+  await openCluster({ servers: 3 });
+  await press('1', 't', 'Escape');
+  expect(detailsText()).toContain('No turning point yet.');
+  await pressUntil('ArrowRight', () => /wins/.test(textOf(heading())));
+  await press('1', 'c', 'Escape');
+  const points = within(screen.getByRole('list', { name: 'Turning points' })).getAllByRole('button');
+  expect(points.map(textOf)).toEqual([
+    expect.stringContaining('S1 wins the election'),
+    expect.stringContaining('The leader S1 crashes'),
+  ]);
+  await user.click(points[0]!);
+  expect(heading()).toHaveTextContent('S1 wins the election');
+  expect(points.map((point) => point.getAttribute('aria-current'))).toEqual(['step', null]);
+  expect(detailsText()).toContain('§5.2');
+  await press('ArrowDown');
+  expect(points[1]).toHaveFocus();
+  await user.click(button('Show causes and effects'));
+  expect(screen.getByRole('list', { name: 'Causes' })).toHaveTextContent('votes for S1');
 });
 
 test.each([

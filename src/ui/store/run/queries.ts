@@ -7,7 +7,7 @@ import type { ServerId } from '#raft/core/types.ts';
 import type { EventId, MessageId, Micros } from '#sim/state/types.ts';
 import { ANY_SERVER } from '#sim/util/wildcards.ts';
 import type { RpcValue } from '#workers/rpc/types.ts';
-import type { EventDetail, SimulationApi, SimulationParams } from '#workers/simulation/protocol.ts';
+import type { EventDetail, SimulationApi, SimulationParams, StorySoFar } from '#workers/simulation/protocol.ts';
 import type { ClipQuery } from '#scene/clip.ts';
 import type { Scene, SceneQuery } from '#scene/types.ts';
 import type { SliceStore } from '../slice.ts';
@@ -63,6 +63,8 @@ export function createQueries({ store, session }: Dependencies) {
     /** Returns a message's fields, what has become of it, and the other half of its RPC. */
     fetchMessage: cachePerMoment((message: MessageId) => query({ type: 'getMessageDetail', message })),
     fetchExplanation: (question: ExplanationQuery): Promise<Explanation | null> => query({ type: 'explain', question }),
+    fetchStorySoFar: (includesLater: boolean): Promise<StorySoFar | 'unfinished' | null> =>
+      query({ type: 'getStorySoFar', includesLater }),
     fetchEventDetail: (event: EventId): Promise<EventDetail | null> => query({ type: 'getEventDetail', event }),
     fetchServerKnowledge: (server: ServerId): Promise<ServerKnowledge | null> =>
       query({ type: 'getServerKnowledge', server }),

@@ -3,8 +3,16 @@ import { selectLessonPhase, selectCanRevealOutcome } from '#ui/components/questi
 import { selectShowsIntroduction } from '#ui/hooks/use-scenario-story.ts';
 import { useWorkerQuery } from '#ui/hooks/use-worker-query.ts';
 import { Button } from '#ui/kit/controls/index.ts';
-import { actions, type MessageDetail, type Selection, useStore } from '#ui/store/index.ts';
+import {
+  actions,
+  type MessageDetail,
+  type Selection,
+  selectShowsSteps,
+  type State,
+  useStore,
+} from '#ui/store/index.ts';
 import { MissingSelection, PanelNote, TabScrollArea } from '../shared/parts.tsx';
+import { TurningPoints } from '../why/TurningPoints.tsx';
 import { useWhy } from '../why/use-why.ts';
 import { WhySection } from '../why/WhySection.tsx';
 import { ClientDetails, MoreClientDetails } from './client-details.tsx';
@@ -19,6 +27,13 @@ import { MoreServerDetails } from './MoreServerDetails.tsx';
 import { ServerDetails } from './ServerDetails.tsx';
 
 const EXPLANATIONS_HIDDEN = 'Explanations are hidden until you answer the question or show its answer.';
+
+/** Whether this is Live, and the user has neither selected nor asked anything. */
+const selectHasNoSubject = (state: State): boolean =>
+  state.selection.kind === 'none' &&
+  state.explanationQuery === null &&
+  state.lesson === null &&
+  !selectShowsSteps(state);
 
 /**
  * The Details tab: the selection's data, then the "Why?" section that explains it, then everything else about the
@@ -35,7 +50,10 @@ export function DetailsTab({ children }: { readonly children?: ReactNode }) {
   const messageDetail = useWorkerQuery(actions.fetchMessage, selection.kind === 'message' ? selection.message : null);
   const isScenarioQuestionOpen = useStore((state) => state.isScenarioQuestionOpen);
   const showsWhy = explains && !isScenarioQuestionOpen;
-  const why = useWhy(showsWhy, messageDetail ? questionAboutMessage(messageDetail) : null);
+  const showsStory = useStore(selectHasNoSubject) && showsWhy;
+  // The story's list explains its own turning point, unless the user steps through single events or safety is violated.
+  const showsAnswer = useStore((state) => !showsStory || state.isStepping || state.headline.isViolation) && showsWhy;
+  const why = useWhy(showsAnswer, messageDetail ? questionAboutMessage(messageDetail) : null);
   // Hide the data while the user steps through the explanation below it, which would shift as the data changes height.
   const showsData = why.pinnedStepEventId === null || !showsWhy;
   const dataRef = useScrollToSelection(selection, messageDetail !== undefined);
@@ -47,7 +65,8 @@ export function DetailsTab({ children }: { readonly children?: ReactNode }) {
           <SelectionData selection={selection} messageDetail={messageDetail} />
         </div>
       )}
-      {showsWhy && <WhySection why={why} />}
+      {showsAnswer && <WhySection why={why} />}
+      {showsStory && <TurningPoints explainsCurrent={!showsAnswer} />}
       {isScenarioQuestionOpen && <PanelNote size="small">{EXPLANATIONS_HIDDEN}</PanelNote>}
       {showsData && explains && !(isScenarioQuestionOpen && selection.kind === 'none') && (
         <div className={styles.more}>

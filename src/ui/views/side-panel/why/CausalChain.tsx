@@ -146,12 +146,21 @@ interface StepProps {
   readonly isCurrent?: boolean;
   /** Whether this step is the event being explained. */
   readonly isExplained?: boolean;
+  readonly tabIndex?: number;
   readonly onJump: () => void;
   readonly children: ReactNode;
 }
 
 /** One step of a chain, as a button that jumps to it. */
-function Step({ timeText, iconShape, isCurrent = false, isExplained = false, onJump, children }: StepProps) {
+export function Step({
+  timeText,
+  iconShape,
+  isCurrent = false,
+  isExplained = false,
+  tabIndex,
+  onJump,
+  children,
+}: StepProps) {
   return (
     <li className={styles.step}>
       <EventButton
@@ -159,6 +168,7 @@ function Step({ timeText, iconShape, isCurrent = false, isExplained = false, onJ
         mark={iconShapeFor(iconShape, isExplained)}
         aria-current={isCurrent ? 'step' : undefined}
         aria-description={`At ${timeText} s`}
+        tabIndex={tabIndex}
         onClick={onJump}
       >
         {children}

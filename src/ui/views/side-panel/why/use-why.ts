@@ -68,7 +68,7 @@ export function useWhy(isEnabled: boolean, messageQuestion: WhySubject | null): 
 }
 
 /** Tracks whether the pointer or the focus is inside the answer, so that its text can be frozen during playback. */
-function useIsBeingRead() {
+export function useIsBeingRead() {
   const [isHovered, setIsHovered] = useState(false);
   const [focused, setFocused] = useState(false);
   const handlers = {
