@@ -24,7 +24,9 @@ test('a plan opens with its parts, and a lecturer answers “What if…?” on a
     await expect(result).toHaveText('S1 accepts C1’s request because it is the leader of term 1.');
     await page.keyboard.press('1');
     await page.getByRole('menuitem', { name: 'Replicate to S2' }).click();
-    await expect(result).toHaveText('Entry 2 is stored on 2 of 5 servers, and will be committed once 3 store it.');
+    await expect(result).toHaveText(
+      'S2 stores x=2. Entry 2 is stored on 2 of 5 servers, and will be committed once 3 store it.',
+    );
     expect(await smallText()).toEqual([]);
     await page.keyboard.press('1');
     await page.getByRole('menuitem', { name: 'Isolate' }).click();

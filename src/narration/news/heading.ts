@@ -22,18 +22,16 @@ export function headingOf(view: HeadingView, shown: EventNews | null): Heading {
   const { headline, news, splitVote } = view;
   if (shown !== null) {
     const { text, why } = wordingOf(shown, news.basis);
+    const context = splitVote ? headline.text : headline.summary;
+    // The state says what the new replicas mean for the commit.
+    if (shown.catchUps) return { context, text, why: `${why} ${headline.sentence}` };
     const storesEntries =
       shown.kind === 'detail' &&
       !shown.repair &&
-      !shown.catchUps &&
       !shown.others &&
       shown.row.outcomes.some(({ what }) => what === 'storesEntries');
-    return {
-      context: splitVote ? headline.text : headline.summary,
-      text,
-      // The replica that completes a majority commits the entry.
-      why: (storesEntries && commitUnknownToLeaderText(view)) || why,
-    };
+    // The replica that completes a majority commits the entry.
+    return { context, text, why: (storesEntries && commitUnknownToLeaderText(view)) || why };
   }
   if (splitVote) return { context: headline.summary, ...splitVoteHeading(view, splitVote) };
   const context = news.top === null ? '' : `Last: ${wordingOf(news.top, news.basis).text}`;

@@ -2,7 +2,7 @@
 import { type Deletion, type EventNews, outranks } from '#history/news/types.ts';
 import type { RunState } from './state.ts';
 
-type NewsState = Pick<RunState, 'news' | 'splitVote' | 'currentTime'>;
+export type NewsState = Pick<RunState, 'news' | 'splitVote' | 'currentTime'>;
 
 /** Returns the news that is recent enough to be the heading, or null if the heading is a split vote or the state. */
 export function selectRecentNews({ news, splitVote, currentTime }: NewsState): EventNews | null {

@@ -1,6 +1,5 @@
 /** Adds to the worker's scene what only the page knows, such as the heading's event and the choice of voters. */
 import { useMemo, useState } from 'react';
-import type { EventNews } from '#history/news/types.ts';
 import type { Scene } from '#scene/types.ts';
 import { sceneForView } from '#ui/components/picture/view-scene.ts';
 import { selectStepWithOpenQuestion } from '#ui/hooks/use-scenario-story.ts';
@@ -8,6 +7,7 @@ import { useStableResult } from '#ui/hooks/use-stable-result.ts';
 import { type State, useStore } from '#ui/store/index.ts';
 import { selectRecentNews } from '#ui/store/run/news.ts';
 import { selectHidesLeftovers, withoutLeftovers } from './leftovers.ts';
+import { selectEventServers, selectNewEntries } from './news-marks.ts';
 import { selectIsTask, selectNewStep } from './next/next-action.ts';
 import { shownClients } from './shown-clients.ts';
 import { withStatusLabels } from './status-labels.ts';
@@ -73,21 +73,6 @@ const selectMarks = (
   newEntries: areShown ? selectNewEntries(state) : [],
   nextMessage: areShown ? (selectNewStep(state)?.message ?? null) : null,
 });
-
-const selectNewEntries = (state: State): NonNullable<Scene['newEntries']> =>
-  (selectRecentNews(state)?.catchUps ?? []).flatMap(({ follower, stored }) =>
-    stored ? { server: follower, firstIndex: stored.firstIndex, lastIndex: stored.lastIndex } : [],
-  );
-
-function selectEventServers(state: State): readonly number[] {
-  const news = selectRecentNews(state);
-  return news ? serversIn(news) : (state.splitVote?.candidates.map(({ server }) => server) ?? []);
-}
-
-const serversIn = ({ row, defeat, catchUps, others = [] }: EventNews): readonly number[] => [
-  ...(catchUps?.map(({ follower }) => follower) ?? [defeat?.candidate ?? row.server]),
-  ...others.map((other) => other.row.server),
-];
 
 /** `notes` replaces the text next to some servers. */
 function adaptScene(source: Scene, notes: Scene['serverNotes'], onlyView: OnlyView): Scene {
