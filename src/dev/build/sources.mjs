@@ -25,8 +25,16 @@ const BUILD_VARIABLES = ['VITE_ADDRESS', 'PREVIEW_ADDRESS'];
  * Returns a text that changes whenever a build's result may change.
  * @param {readonly string[]} sources files and folders, relative to the repository
  */
-export const describeInputs = (sources) =>
-  JSON.stringify([hashSources(sources), ...BUILD_VARIABLES.map((name) => process.env[name])]);
+export function describeInputs(sources) {
+  // A host's own files, such as `public/CNAME`, are not a part of the version's id.
+  const hostFiles = readdirSync(repositoryRoot)
+    .filter((name) => name.startsWith('.env'))
+    .concat(
+      readdirSync(`${repositoryRoot}/public`, { recursive: true, encoding: 'utf8' }).map((name) => `public/${name}`),
+    )
+    .filter((path) => statSync(resolve(repositoryRoot, path)).isFile());
+  return JSON.stringify([hashSources([...sources, ...hostFiles]), ...BUILD_VARIABLES.map((name) => process.env[name])]);
+}
 
 /**
  * Runs `build`, unless the folder was built from the same sources. Modification times can't tell that, because they miss

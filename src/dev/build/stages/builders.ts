@@ -1,5 +1,6 @@
 /** The code of each stage in `plan.mjs`, under the stage's name. Each function gets the results of the stages that it needs. */
-import { rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build, type Plugin } from 'vite';
 import { filesForServingPackage } from '#cli/server/package-archive.ts';
@@ -72,7 +73,7 @@ export async function pages({ app: { files, licenseComments } }: EarlierResults)
 export const articles = async (): Promise<StageResult> => resultWith(await renderArticles());
 
 export async function commandLine(): Promise<StageResult> {
-  const folder = join(repositoryRoot, `node_modules/.cache/raftarium-code.${process.pid}`);
+  const folder = mkdtempSync(join(tmpdir(), 'raftarium-package-'));
   try {
     await buildPackageCode(folder);
     return { files: new Map(), packageCode: readFiles(folder) };

@@ -1,6 +1,7 @@
 // Keeps each stage's result in one file, so that `npm start`, `npm run build` and the tests share their work.
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { deserialize, serialize } from 'node:v8';
+import { errorLine } from '#cli/escape-controls.mjs';
 import { describeInputs } from '../sources.mjs';
 
 /** @typedef {import('./plan.mjs').StageResult} StageResult */
@@ -25,16 +26,20 @@ export function openStageCache(folder, sources) {
         return undefined;
       }
     },
+    /** Whether a source has been edited since the cache was opened, even if that edit is undone by now. */
+    isOutdated: () => (haveSourcesChanged ||= describeInputs(sources) !== inputs),
     /** @param {string} name @param {StageResult} result */
     write(name, result) {
-      // After an edit, this result and those that are made from it may mix two versions of the sources.
-      haveSourcesChanged ||= describeInputs(sources) !== inputs;
-      if (haveSourcesChanged) return;
       mkdirSync(folder, { recursive: true });
       // Renaming is atomic, so no reader finds half of a file.
       const tempFile = `${folder}/${name}.${process.pid}`;
-      writeFileSync(tempFile, serialize({ inputs, result }));
-      renameSync(tempFile, `${folder}/${name}`);
+      try {
+        writeFileSync(tempFile, serialize({ inputs, result }));
+        renameSync(tempFile, `${folder}/${name}`);
+      } catch (error) {
+        rmSync(tempFile, { force: true });
+        console.error(`The next start will repeat this part of the build: ${errorLine(error)}`);
+      }
     },
   };
 }

@@ -7,6 +7,8 @@ import { STAGES } from './plan.mjs';
 
 /** @typedef {import('./plan.mjs').StageResult} StageResult */
 
+const SHUTDOWN_MS = 2000;
+
 /**
  * @param {import('./plan.mjs').StageName} name
  * @param {Record<string, StageResult>} earlierResults
@@ -27,11 +29,15 @@ export function buildInProcess(name, earlierResults, isInBackground) {
     child.channel?.unref();
   }
   return new Promise((resolve, reject) => {
-    const fail = () => reject(new Error(`Could not build ${STAGES[name].label}. The terminal shows the cause.`));
-    child.on('error', fail).on('exit', (_, signal) => {
-      // Ctrl+C reaches the server too, and is no failure.
-      if (!isInBackground || signal !== 'SIGINT') fail();
-    });
+    const fail = (/** @type {string} */ cause) => reject(new Error(`Could not build ${STAGES[name].label}. ${cause}`));
+    child
+      .on('error', ({ message }) => fail(message))
+      .on('exit', (_, signal) => {
+        const cause = signal ? `Its process was stopped by ${signal}.` : 'The terminal shows the cause.';
+        // Ctrl+C is no failure. It reaches the server too, which ends in the meantime.
+        if (isInBackground) setTimeout(fail, SHUTDOWN_MS, cause).unref();
+        else fail(cause);
+      });
     child.once('message', (/** @type {StageResult} */ result) => {
       resolve(result);
       child.kill();

@@ -39,7 +39,9 @@ export function scheduleStages({ cache, build, maxParallel }) {
     const building = build(name, Object.fromEntries(earlierResults));
     running.add(building);
     const result = await building.finally(() => running.delete(building));
-    cache.write(name, result);
+    if (!cache.isOutdated()) cache.write(name, result);
+    // The result might not fit those of the earlier stages.
+    else if (earlierResults.length > 0) throw new Error('The sources changed during the build. Run the command again.');
     return result;
   }
 

@@ -71,13 +71,14 @@ describe('the build', () => {
     expect(await (await startBuild()).finish()).toEqual(ALL_STAGES);
   });
 
-  test('keeps no stage that ends after an edit, even if the edit is undone', async () => {
+  test('neither uses nor keeps a later stage that ends after an edit, even if the edit is undone', async () => {
     const build = await startBuild();
     await build.end('app');
     folder.writeFile('src/a.ts', 'second');
     await build.end('pages');
     folder.writeFile('src/a.ts', 'first');
     await build.finish();
+    await expect(build.resultOf('articles')).rejects.toThrow('The sources changed');
     expect(await (await startBuild()).finish()).toEqual(ALL_STAGES.slice(1));
   });
 
