@@ -3,7 +3,8 @@ import FIGURE_8 from '#content/scenarios/commit/figure-8-with-rule.json?raw';
 import FIGURE_8_WITHOUT_RULE from '#content/scenarios/commit/figure-8.json?raw';
 import { scenarioOf } from '#formats/scenario/notation/testing/stories.ts';
 import { runScenarioWithHistory } from '#formats/scenario/runner/runner.ts';
-import { advance, createHistory, type History, issueCommand } from '#history/index.ts';
+import { advance, createHistory, endMoment, type History, issueCommand } from '#history/index.ts';
+import { truncateHistory } from '#history/record/truncate.ts';
 import { stepEndsOf } from '#history/steps/story-rows.ts';
 import type { CommandCall } from '#sim/index.ts';
 import { runWith } from '#sim/testing/fixtures.ts';
@@ -50,7 +51,7 @@ describe('the slides of steps', () => {
       'A steps down and deletes x=2',
     ]);
     expect(slides[4]!.note).toBe(
-      'B timed out after the leader A lost contact with a majority. It leads term 2 with the vote of C. A still believes that it leads term 1.',
+      'B timed out after the leader A lost contact with a majority. B leads term 2 with the vote of C. A still believes that it leads term 1.',
     );
     expect(slides[7]).toMatchObject({
       note: 'It was never committed, and conflicts with leader B’s log.',
@@ -82,9 +83,24 @@ describe('the slides of steps', () => {
 
   test('say why a candidate with an out-of-date log loses', () => {
     const { title, texts } = tellStory(...S3_BEHIND, 'restart S3', 'ask everyone to vote for S3');
-    expect(title).toBe('S3 can’t win with an out-of-date log');
+    expect(title).toBe('S3 loses the election with an out-of-date log');
     expect(texts.at(-1)).toMatch(
       /^S3 loses the election \| S1 and S2 deny their votes, because S3’s log is less up-to-date\. S1 steps down/,
+    );
+  });
+
+  test('name that loss also if a denial for another reason comes last, and count it once', () => {
+    const behind = ['elect S1', 'replicate', 'write', 'replicate to S2', 'timeout S5', 'timeout S3'];
+    const denials = ['deliver S5 -> S1', 'deliver S5 -> S2'];
+    expect(tellStory(...behind, ...denials).texts.join()).not.toContain('loses');
+    expect(tellStory(...behind, ...denials, 'deliver S5 -> S3').texts.at(-1)).toMatch(
+      /^S5 loses .* less up-to-date\. S3 has already voted in term 2\.[^.]*\.$/,
+    );
+  });
+
+  test('don’t blame an election on a fault that has healed', () => {
+    expect(tellStory('elect S1', 'replicate', 'isolate S1', 'heal', 'elect S2').texts.at(-1)).toContain(
+      'S2 timed out and asked for votes.',
     );
   });
 
@@ -169,6 +185,26 @@ describe('the slides of Live', () => {
   test('leave out automatic clients, and close with the state if a fault changes nothing', () => {
     const { headings } = tellLive([['crash', { server: 4 }], ['crash', { server: 5 }], 1000], { writeRate: 20 });
     expect(headings).toEqual(['S1 is the leader of term 1', 'S4 and S5 crash', 'S1 is the leader of term 1']);
+  });
+
+  test('tell a partition into three sides, and each change of a setting', () => {
+    const setLoss = (value: number): CommandCall => ['changeSetting', { setting: 'loss', value }];
+    const { headings } = tellLive([setLoss(10), setLoss(20), 200, setLoss(0), ['partition', { sides: [[1], [2, 3]] }]]);
+    expect(headings.slice(1, 4)).toEqual([
+      expect.stringContaining(' 2%'),
+      expect.stringContaining(' 0%'),
+      'The network is partitioned',
+    ]);
+  });
+
+  test('forget a future that was discarded', () => {
+    const { history } = tellLive([]);
+    const moment = endMoment(history);
+    advance(history, 3000 * MS);
+    tell(history);
+    truncateHistory(history, moment);
+    issueCommand(history, 'crash', { server: 1 });
+    expect(tell(history).title).toBe('The leader S1 crashes');
   });
 
   test('are none before the first timeout', () => expect(tell(createHistory(runWith({}, 5, 1))).slides).toEqual([]));

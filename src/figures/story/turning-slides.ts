@@ -17,9 +17,9 @@ import { disabledRulesSummary } from '#narration/rules/disabled-rules.ts';
 import type { ClusterView } from '#narration/state/cluster-view.ts';
 import { headlineOf } from '#narration/state/headline.ts';
 import { listOfPoints } from '#narration/turning-points/bridge-text.ts';
+import { holdersOf } from '#narration/turning-points/log-text.ts';
 import { openingText, pointText } from '#narration/turning-points/point-text.ts';
 import { joinSentences, type Telling } from '#narration/turning-points/telling.ts';
-import { termAt } from '#raft/core/log.ts';
 import type { World } from '#sim/state/world.ts';
 
 export interface TurningSource {
@@ -59,7 +59,7 @@ export function tellTurningPoints(source: TurningSource): { title: string; slide
     if (point === climax) title = withServerNames(wording.title ?? wording.text, source.serverNames);
     const rulesOff = i === 0 ? disabledRulesSummary(telling.world().disabledRules) : '';
     const remark = wording.remark !== previousRemark && wording.remark;
-    previousRemark = wording.remark;
+    previousRemark = point.skipped.length === 0 ? wording.remark : undefined;
     const why = joinSentences(
       wording.why,
       rulesOff && `${rulesOff}.`,
@@ -90,7 +90,9 @@ export function tellSection(source: TurningSource, start: Moment, end: Moment): 
     wording.why,
     sentenceAbout('This happens after', before, source),
     sentenceAbout('Then', after, source),
-    points.length === 1 && wording.remark,
+    isElecting(state) && points.at(-1)!.moment.events < end.events
+      ? `${state.view().headline.text}.`
+      : points.length === 1 && wording.remark,
   );
   return slideOf(source, end, { ...wording, why }, pictureOf(points.at(-1)!, state), state);
 }
@@ -169,10 +171,7 @@ function pictureOf(point: Omit<ToldPoint, 'skipped'>, state: State): SlidePictur
   const entries = entriesOf(kind === 'violation' ? point.parts : own)
     .slice(0, MAX_MARKED_ENTRIES)
     .flatMap((entry) => {
-      const holders = state
-        .world()
-        .nodes.filter(({ server }) => termAt(server.persistent.log, entry.index) === entry.term);
-      const marked = kind === 'deletion' ? serversOf(own) : holders.map(({ id }) => id);
+      const marked = kind === 'deletion' ? serversOf(own) : holdersOf(state.world(), entry);
       return marked.map((server) => ({ index: entry.index, server }));
     })
     .slice(0, FOCUS_LIMITS.items);
@@ -183,8 +182,12 @@ function pictureOf(point: Omit<ToldPoint, 'skipped'>, state: State): SlidePictur
   };
 }
 
-function pictureOfState({ world }: State): SlidePicture {
+function isElecting({ world }: State): boolean {
   const roles = world().nodes.flatMap(({ status, server }) => (status === 'up' ? server.volatile.role.name : []));
-  const isElecting = roles.includes('candidate') && !roles.includes('leader');
-  return { focus: { views: ['cluster', isElecting ? 'votes' : 'logs'] }, mainView: 'cluster' };
+  return roles.includes('candidate') && !roles.includes('leader');
 }
+
+const pictureOfState = (state: State): SlidePicture => ({
+  focus: { views: ['cluster', isElecting(state) ? 'votes' : 'logs'] },
+  mainView: 'cluster',
+});

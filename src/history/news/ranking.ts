@@ -167,7 +167,7 @@ function deletedIn({ before, beforeCompaction, after }: SimEvent): Pick<EventNew
   return { deleted: spanOf(old, firstIndex, lastIndex) };
 }
 
-function committedSpanOf({ end }: History, event: SimEvent, commit: EventOutcomeOf<'commits'>): CommittedSpan {
+export function committedSpanOf({ end }: History, event: SimEvent, commit: EventOutcomeOf<'commits'>): CommittedSpan {
   const { log } = (event.beforeCompaction ?? event.after!).persistent;
   function wasCommittedEarlier(index: Index): boolean {
     const entry = entryAt(log, index);

@@ -7,6 +7,8 @@ export interface Regrouping {
   /** The links between each of `servers` and each of `peers` work again. */
   readonly reconnections: readonly { readonly servers: readonly ServerId[]; readonly peers: readonly ServerId[] }[];
   readonly cutsLinks: boolean;
+  /** The servers that the command doesn't list are a side too. */
+  readonly sideCount: number;
   /** The servers that are now alone, if their links are the only ones that were cut. */
   readonly isolated: readonly ServerId[];
 }
@@ -34,6 +36,7 @@ export function regroupingBy({ name, args }: NamedCommand, before: World): Regro
   }
   return {
     reconnections: [...byPeers.values()],
+    sideCount: ids.filter((a) => ids.every((b) => b >= a || separates(a, b))).length,
     cutsLinks: affected.length > 0,
     isolated: isOnlyIsolation ? alone : [],
   };

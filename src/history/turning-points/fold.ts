@@ -32,7 +32,7 @@ function join({ parts, main }: Draft, later: Draft): Draft {
   return { main: win ?? (rankOf(main) < rankOf(later.main) ? main : later.main), parts, moment: later.moment };
 }
 
-/** Returns one point for each event. The futile timeouts between two faults are one point, at the last of them. */
+/** Returns one point for each event. The futile timeouts between two faults or step-downs are one point, at the last of them. */
 function pointsOfEvents(occurrences: readonly Occurrence[]): readonly Draft[] {
   const rivalsByTerm = new Map(occurrences.flatMap(({ term, candidates }) => (candidates ? [[term, candidates]] : [])));
   const points = new Map<number, Draft>();
@@ -45,7 +45,7 @@ function pointsOfEvents(occurrences: readonly Occurrence[]): readonly Draft[] {
     if (earlier) points.delete(earlier.moment.events);
     const point = { main, parts: [main], moment };
     points.set(moment.events, earlier ? join(earlier, point) : point);
-    if (kind === 'futileTimeout' || kind === 'fault') streakEnd = moment.events;
+    if (kind === 'futileTimeout' || kind === 'fault' || kind === 'stepDown') streakEnd = moment.events;
   }
   return [...points.values()];
 }
@@ -89,7 +89,7 @@ function belongTogether(earlier: TurningPoint, later: TurningPoint, roundTime: M
         (field) => a.news.read![field] === b.news.read![field],
       );
     case 'fault fault':
-      return isSameKindOfFault(a, b);
+      return isSameKindOfFault(a, b, isSameRound);
     default:
       return false;
   }
@@ -104,10 +104,10 @@ function hasAllEntries(point: TurningPoint, other: TurningPoint): boolean {
 }
 
 /** Servers that crash or restart one after another, or the values that a slider passes. */
-function isSameKindOfFault(a: Occurrence, b: Occurrence): boolean {
+function isSameKindOfFault(a: Occurrence, b: Occurrence, isSameRound: boolean): boolean {
   const [first, second] = [commandOf(a), commandOf(b)];
   if (first?.name === 'changeSetting' && second?.name === 'changeSetting')
-    return first.args.setting === second.args.setting;
+    return isSameRound && first.args.setting === second.args.setting;
   const keepsDisk = ({ news: { lost } }: Occurrence): boolean =>
     !lost || Object.values(lost).every((loss) => loss === null);
   return (

@@ -1,17 +1,16 @@
 /** Decides what one event adds to a run's story. */
-import { type Log, lastIndex, termAt } from '#raft/core/log.ts';
+import { entryAt, type Log, lastIndex, termAt } from '#raft/core/log.ts';
 import type { Index, ServerId, Term } from '#raft/core/types.ts';
-import { connectivityOf } from '#sim/analysis/connectivity.ts';
-import { reachabilityOf } from '#sim/analysis/reachability.ts';
+import { isConnectedToMajority, workingLeaders } from '#sim/analysis/connectivity.ts';
 import { currentSplitVote } from '#sim/analysis/split-vote.ts';
 import { type CommandName, mostSevereViolation, toArray } from '#sim/index.ts';
 import { recordsAt } from '#sim/state/commits.ts';
 import { EventMark, type SimEvent } from '#sim/state/types.ts';
 import { stepContaining, type World } from '#sim/state/world.ts';
 import { operationNews } from '../news/action-news.ts';
-import { deniesForLog } from '../news/defeats.ts';
+import { defeatAsOf, deniesForLog } from '../news/defeats.ts';
 import { basisFor } from '../news/present.ts';
-import { newsOfEvent, spanOf } from '../news/ranking.ts';
+import { committedSpanOf, newsOfEvent, spanOf } from '../news/ranking.ts';
 import { appendsUserWrite } from '../news/stuck-writes.ts';
 import type { EventNews, NamedEntry } from '../news/types.ts';
 import type { History } from '../record/history.ts';
@@ -22,8 +21,10 @@ import { entryKey, type Occurrence } from './types.ts';
 
 /** What the earlier events have left open. */
 export interface Memory {
-  /** The candidates and pre-candidates, with their terms. */
-  readonly campaigners: Map<ServerId, Term>;
+  /** The running candidates with their terms, and the pre-candidates with null. */
+  readonly campaigners: Map<ServerId, Term | null>;
+  /** Each server's latest round of requests that got a denial for its log, and whether that round is lost. */
+  readonly deniedRounds: Map<ServerId, { readonly round: string; readonly isLost: boolean }>;
   /** The start of each server's latest election. */
   readonly candidacies: Map<ServerId, EventNews>;
   readonly splitTerms: Set<Term>;
@@ -33,6 +34,7 @@ export interface Memory {
 
 export const createMemory = (): Memory => ({
   campaigners: new Map(),
+  deniedRounds: new Map(),
   candidacies: new Map(),
   splitTerms: new Set(),
   openEntries: new Map(),
@@ -70,7 +72,17 @@ const OPERATOR_COMMANDS: readonly CommandName[] = [
 /** Call this for the events in their order, because it updates `memory`. */
 export function occurrencesIn(scanned: ScannedEvent): readonly Occurrence[] {
   const { history, event } = scanned;
-  const finders = [findFault, findRoleChanges, findLogLoss, findWrites, findCommit, findRead, findSplit, findViolation];
+  const finders = [
+    findFault,
+    findRoleChanges,
+    findDefeat,
+    findLogLoss,
+    findWrites,
+    findCommit,
+    findRead,
+    findSplit,
+    findViolation,
+  ];
   return finders
     .flatMap((find) => find(scanned))
     .map((finding) => {
@@ -101,23 +113,14 @@ function findFault({ history, event, world }: ScannedEvent): readonly Finding[] 
   return [{ kind: 'fault', ...(disabledLeader && { disabledLeader }) }];
 }
 
-function isConnectedToMajority(world: World, id: ServerId): boolean {
-  const network = connectivityOf(world);
-  return network.isQuorum(id, reachabilityOf(network, id).responding);
-}
-
-const workingLeaders = (world: World): readonly ServerId[] =>
-  world.nodes.flatMap(({ id, status, server }) =>
-    status === 'up' && server.volatile.role.name === 'leader' && isConnectedToMajority(world, id) ? id : [],
-  );
-
 function findRoleChanges({ history, event, memory, world }: ScannedEvent): readonly Finding[] {
   const { server, after, marks, timer } = event;
   if (after === null) return [];
-  if ('votes' in after.volatile.role) memory.campaigners.set(server, after.persistent.currentTerm);
+  const { name } = after.volatile.role;
+  const isCampaigning = (name === 'candidate' || name === 'preCandidate') && event.command?.name !== 'crash';
+  if (isCampaigning) memory.campaigners.set(server, name === 'candidate' ? after.persistent.currentTerm : null);
   else memory.campaigners.delete(server);
-  if ((marks & (EventMark.roleChange | EventMark.termChange)) === 0 && timer !== 'election' && !deniesForLog(event))
-    return [];
+  if ((marks & (EventMark.roleChange | EventMark.termChange)) === 0 && timer !== 'election') return [];
 
   const news = newsOfEvent(history, event);
   const findings: Finding[] = [];
@@ -131,15 +134,36 @@ function findRoleChanges({ history, event, memory, world }: ScannedEvent): reado
       findings.push({ kind: 'win', ...(candidacy && { candidacy }) });
     } else if (isStepDown(outcome)) findings.push({ kind: 'stepDown' });
   }
-  if (news.defeat) findings.push({ kind: 'defeat', server: news.defeat.candidate, term: news.defeat.term });
   return findings;
 }
 
-/** Leaves out no-ops, and the entries that only register a client. */
+/** After a denial for the candidate's log, a denial for any other reason can be the one that decides. */
+function findDefeat({ history, event, memory: { deniedRounds }, world }: ScannedEvent): readonly Finding[] {
+  const { envelope, marks } = event;
+  if (envelope === null || !('lastLogTerm' in envelope.body) || (marks & EventMark.ruleRejection) === 0) return [];
+  const { from: server, body, sendEventId } = envelope;
+  // Every round of a server's pre-votes can be for the same term.
+  const round = body.type === 'PreVoteRequest' ? `event ${sendEventId}` : `term ${body.term}`;
+  const known = deniedRounds.get(server);
+  if (known?.round === round ? known.isLost : !deniesForLog(event)) return [];
+  const news = newsOfEvent(history, event);
+  const defeat =
+    deniesForLog(event) || !isConnectedToMajority(world(), server) ? news.defeat : defeatAsOf(history, event);
+  const isLost = defeat?.missingVotes[0]?.reason === 'logNotUpToDate';
+  deniedRounds.set(server, { round, isLost });
+  return isLost ? [{ kind: 'defeat', server, term: body.term, news: { ...news, kind: 'defeat', defeat } }] : [];
+}
+
+/** Leaves out no-ops, and the entries that only read or register a client. */
 const entriesIn = (log: Log, first: Index, last: Index): readonly NamedEntry[] =>
   Array.from({ length: last - first + 1 }, (_, i) => spanOf(log, first + i, first + i).entries)
     .flat()
-    .filter(({ kind, text }) => kind !== 'noop' && text !== 'register');
+    .filter(({ index }) => {
+      const { payload } = entryAt(log, index)!;
+      return payload.kind === 'command'
+        ? !['get', 'register'].includes(String(payload.command['op']))
+        : payload.kind !== 'noop';
+    });
 
 /** Finds a deletion, or an installed snapshot. What a restart loses is a part of that fault. */
 function findLogLoss({ history, event, world }: ScannedEvent): readonly Finding[] {
@@ -182,13 +206,16 @@ function findCommit({ history, event, memory: { openEntries } }: ScannedEvent): 
   if ((marks & EventMark.commit) === 0 || openEntries.size === 0 || before?.volatile.role.name !== 'leader') return [];
   const reached = [...openEntries.values()].filter(({ index }) => index <= after!.volatile.commitIndex);
   for (const entry of reached) openEntries.delete(entryKey(entry));
-  const { committed } = newsOfEvent(history, event);
+  const outcome = newsOfEvent(history, event).row.outcomes.find((each) => each.what === 'commits');
+  const committed = outcome && committedSpanOf(history, event, outcome);
   const { log } = (beforeCompaction ?? after!).persistent;
-  // The news leaves out what an earlier leader had committed.
+  // The span leaves out what an earlier leader had committed.
   const entries = reached.filter(
     ({ index, term }) => committed && index >= committed.firstIndex && termAt(log, index) === term,
   );
-  return entries.length > 0 ? [{ kind: 'commit', entries }] : [];
+  return committed && entries.length > 0
+    ? [{ kind: 'commit', entries, news: { ...newsOfEvent(history, event), committed } }]
+    : [];
 }
 
 /** The reads of automatic clients are too many to tell. */
@@ -200,7 +227,7 @@ function findRead({ history, event }: ScannedEvent): readonly Finding[] {
 }
 
 function findSplit({ memory: { campaigners, splitTerms }, world }: ScannedEvent): readonly Finding[] {
-  const openTerms = [...campaigners.values()].filter((term) => !splitTerms.has(term));
+  const openTerms = [...campaigners.values()].filter((term) => term !== null && !splitTerms.has(term));
   const split = new Set(openTerms).size < openTerms.length ? currentSplitVote(world()) : null;
   if (split === null || splitTerms.has(split.term)) return [];
   splitTerms.add(split.term);

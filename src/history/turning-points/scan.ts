@@ -18,12 +18,13 @@ interface Scan {
   world: World | null;
 }
 
-const scans = new WeakMap<History, Scan>();
+/** A truncated history keeps its identity, but gets new lists. */
+const scans = new WeakMap<History['commandEventIds'], Scan>();
 
 /** Returns the occurrences among the first `eventCount` events, oldest first. */
 export function occurrencesBefore(history: History, eventCount: number): readonly Occurrence[] {
   scanUntil(history, eventCount, () => false);
-  const { occurrences } = scans.get(history)!;
+  const { occurrences } = scans.get(history.commandEventIds)!;
   return occurrences.slice(
     0,
     countWhile(occurrences, ({ moment }) => moment.events <= eventCount),
@@ -32,8 +33,13 @@ export function occurrencesBefore(history: History, eventCount: number): readonl
 
 /** Returns false if the time ran out first. The next call continues from there. */
 export function scanUntil(history: History, eventCount: number, isOutOfTime: () => boolean): boolean {
-  const scan = scans.get(history) ?? { occurrences: [], memory: createMemory(), nextEvent: 0, world: null };
-  scans.set(history, scan);
+  const scan = scans.get(history.commandEventIds) ?? {
+    occurrences: [],
+    memory: createMemory(),
+    nextEvent: 0,
+    world: null,
+  };
+  scans.set(history.commandEventIds, scan);
   if (countClientsToCheck(history) > 0) updateLinearization(history);
   const firstSegment = segmentOf(history, scan.nextEvent);
   while (scan.nextEvent < Math.min(eventCount, history.end.events)) {

@@ -92,16 +92,14 @@ function partitionHeading(sides: readonly (readonly number[])[], regrouping: Reg
     : { text: `${namesOf(back)} ${plural(back.length, 'is', 'are')} reconnected`, why: reconnections };
 }
 
-function separationHeading(sides: readonly (readonly number[])[], { isolated }: Regrouping): EventHeading {
+function separationHeading(sides: readonly (readonly number[])[], { isolated, sideCount }: Regrouping): EventHeading {
   const side = smallerSide(sides);
-  const alone = sides.length > 2 || (sides.length === 2 && isolated.length === 1) ? isolated : side;
+  const alone = sideCount > 2 || (sides.length === 2 && isolated.length === 1) ? isolated : side;
   if (alone.length === 1)
     return { text: `S${alone[0]} is isolated`, why: `S${alone[0]} can’t reach any other server.` };
   return {
     text: 'The network is partitioned',
     why:
-      sides.length > 2
-        ? 'Messages can’t cross the partition.'
-        : `${namesOf(side)} can’t reach the rest of the cluster.`,
+      sideCount > 2 ? 'Messages can’t cross the partition.' : `${namesOf(side)} can’t reach the rest of the cluster.`,
   };
 }

@@ -58,6 +58,6 @@ export function stuckWriteHeading(
   const count = (verb: string) => `${staleness}Only ${voters} can ${verb} the entry, and a majority is ${needed}.`;
   // An entry that reaches a majority is committed, even if its leader never learns that.
   return reason === 'cannotHearMajority'
-    ? { text: `${accepts} but can’t hear a majority`, why: count('acknowledge') }
+    ? { text: `${accepts} but can’t hear from a majority`, why: count('acknowledge') }
     : { text, why: count('store') };
 }

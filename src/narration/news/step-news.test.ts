@@ -75,7 +75,7 @@ describe('a write', () => {
 
   test('may still be committed if only the replies are cut', () => {
     expect(headingAfter(3, [...STARTED, cutOneWay(2, 1), cutOneWay(3, 1), WRITE]).text).toBe(
-      'S1 accepts x=1 but can’t hear a majority',
+      'S1 accepts x=1 but can’t hear from a majority',
     );
   });
 });

@@ -1,9 +1,10 @@
 /** Words the turning points of elections. */
 import { afterEvents } from '#history/record/moment.ts';
-import { eventById } from '#history/record/replay.ts';
+import { eventById, worldAt } from '#history/record/replay.ts';
 import { votersOfWin } from '#history/steps/elections.ts';
 import { eventsBetween } from '#history/steps/rows.ts';
 import { commandOf } from '#history/turning-points/fold.ts';
+import { workingLeaders } from '#sim/analysis/connectivity.ts';
 import { type Occurrence, partsOf, serversOf } from '#history/turning-points/types.ts';
 import { lastIndex, lastTerm, termAt } from '#raft/core/log.ts';
 import { nodeOf } from '#sim/state/world.ts';
@@ -63,7 +64,7 @@ export function defeatText(telling: Telling): PointText {
       stepDownSentence(telling),
       attempts > 1 && `S${main.server} has failed ${timesText(attempts)} in this way.`,
     ),
-    title: `S${main.server} can’t win with an out-of-date log`,
+    title: `${text} with an out-of-date log`,
   };
 }
 
@@ -85,7 +86,9 @@ export function futileTimeoutText({ point }: Telling): PointText {
         title: `${timesOut} without raising the term`,
       }
     : {
-        text: isRepeated ? `${timesOut}${times}, up to term ${lastTermStarted}` : `${timesOut} without a majority`,
+        text: isRepeated
+          ? `${timesOut}${times}, up to term ${lastTermStarted}`
+          : `${timesOut} but can’t get a majority`,
         why: `${reason}, but each new election raises the term.`,
         title: `${serversThat(servers, 'loses', 'lose')} contact with a majority`,
       };
@@ -102,7 +105,7 @@ export function winText(telling: Telling): PointText {
   const supporters = [...new Set(voters)].filter((id) => id !== server).sort((a, b) => a - b);
   const isPlain =
     basis !== 'nothing' && supporters.length > 0 && !news.row.firedRules.some(({ isViolated }) => isViolated);
-  const votes = `It leads term ${term} with the ${plural(supporters.length, 'vote', 'votes')} of ${shortServerNames(supporters)}`;
+  const votes = `S${server} leads term ${term} with the ${plural(supporters.length, 'vote', 'votes')} of ${shortServerNames(supporters)}`;
   const logs = isLogInQuestion(telling)
     ? `, whose ${plural(supporters.length, 'log was', 'logs were')} no more up-to-date than its own`
     : '';
@@ -132,18 +135,23 @@ function isLogInQuestion({ point: { main }, earlier, world }: Telling): boolean 
   return !world().hasLostSafetyGuarantees && (withOtherEntries.length > 1 || earlier.at(-1)?.main.kind === 'defeat');
 }
 
-function causeOfElection({ point: { main }, earlier }: Telling): string {
+function causeOfElection({ history, point: { main }, earlier }: Telling): string {
   const { candidacy, server } = main;
   const election = electionIn(candidacy);
   if (!candidacy || !election) return '';
-  if (election.timeoutNowSender) return `S${election.timeoutNowSender} sent it TimeoutNow.`;
+  if (election.timeoutNowSender) return `S${election.timeoutNowSender} sent TimeoutNow to S${server}.`;
   const cause = earlier
     .flatMap(({ parts }) => parts)
     .findLast(({ kind, disabledLeader }) => kind === 'win' || kind === 'split' || disabledLeader !== undefined);
   if (cause === undefined || cause.moment.events > candidacy.row.id) return '';
   if (cause.kind === 'split') return `After the split vote, S${server} starts a new election.`;
   const { disabledLeader, news } = cause;
-  if (disabledLeader === undefined || disabledLeader === server) return `S${server} timed out and asked for votes.`;
+  if (
+    disabledLeader === undefined ||
+    disabledLeader === server ||
+    workingLeaders(worldAt(history, afterEvents(candidacy.row.id))).includes(disabledLeader)
+  )
+    return `S${server} timed out and asked for votes.`;
   const stop = commandOf(cause)!.name === 'crash' ? 'crashed' : 'stopped';
   const fault = news.row.server === disabledLeader ? stop : 'lost contact with a majority';
   // The timeout that started a pre-vote may precede the fault.

@@ -11,6 +11,7 @@ import { isFromStartingLogs } from '#sim/analysis/commitment.ts';
 import { quorumStatusAt } from '#sim/analysis/connectivity.ts';
 import type { QuorumStatus } from '#sim/analysis/quorum-status.ts';
 import { commitsAt } from '#sim/state/commits.ts';
+import { persistentStateOf } from '#sim/state/node.ts';
 import { nodeOf, type World } from '#sim/state/world.ts';
 import { formatList, plural, pluralize, shortServerNames } from '#sim/util/english.ts';
 import { commandName } from '../core/names.ts';
@@ -42,8 +43,8 @@ const spanAround = (entries: readonly NamedEntry[]): EntrySpan => ({
 const isCommitted = ({ ghostState }: World, { index, term }: NamedEntry): boolean =>
   ghostState !== null && commitsAt(ghostState, index).some(({ entry }) => entry.term === term);
 
-const holdersOf = ({ nodes }: World, { index, term }: NamedEntry): readonly ServerId[] =>
-  nodes.flatMap(({ id, server }) => (termAt(server.persistent.log, index) === term ? id : []));
+export const holdersOf = ({ nodes }: World, { index, term }: NamedEntry): readonly ServerId[] =>
+  nodes.flatMap((node) => (termAt(persistentStateOf(node).log, index) === term ? node.id : []));
 
 const countText = ({ agreedCount, voterCount, group }: QuorumStatus): string =>
   `${agreedCount} of ${pluralize(voterCount, 'voter', 'voters')}${group ? ` in C_${group}` : ''}`;
@@ -93,7 +94,7 @@ export function writeText({ point: { main, parts }, world }: Telling): PointText
     text: `S${main.server} ${followers.length === 0 ? `appends ${namesOf(named)}` : `replicates ${namesOf(named)} to ${shortServerNames(followers)}`}`,
     why: joinSentences(
       committed.length > 0 &&
-        `${entriesThat(committed, 'is', 'are')} committed${nodeOf(world(), main.server).server.volatile.commitIndex < committed[0]!.index ? `, but S${main.server} doesn’t know that yet` : ''}.`,
+        `${entriesThat(committed, 'is', 'are')} committed${nodeOf(world(), main.server).server.volatile.commitIndex < committed[0]!.index ? `, but S${main.server} doesn’t know that` : ''}.`,
       !committed.includes(last) && whyUncommitted(last, main, world()),
     ),
   };
@@ -153,8 +154,8 @@ export function deletionText(telling: Telling): PointText {
       why,
       !entries.every(isNamed) && `That removes ${namesOf(entries)}.`,
       surpriseOf(first, worldAt(history, momentBefore(history, row.id))),
+      commit && `${commit}.`,
     ),
-    ...(commit && { remark: `${commit}.` }),
     title: `${serversThat(serversOf(losers), 'loses', 'lose')} ${namesOf(first.entries)}`,
   };
 }
@@ -164,7 +165,11 @@ function surpriseOf({ entries, server }: Occurrence, before: World): string {
   const entry = entries[0]!;
   if (isFromStartingLogs(before, entry) || entry.kind !== 'command') return '';
   if (isCommitted(before, entry)) return `${namesOf([entry])} had been committed.`;
-  const status = quorumStatusAt(before, nodeOf(before, server), holdersOf(before, entry));
+  const status = quorumStatusAt(
+    before,
+    nodeOf(before, server),
+    before.nodes.flatMap(({ id, durable }) => (termAt(durable.log, entry.index) === entry.term ? id : [])),
+  );
   if (!hasQuorum(status) || 2 * status.agreedCount <= status.voterCount) return '';
   return `A majority had stored ${namesOf([entry])}, but that commits an entry only in the term that created it.`;
 }

@@ -1,8 +1,15 @@
 /** Words a turning point. Wherever one event stands for it, the sentences are those of the Playground's heading. */
 import { commandOf } from '#history/turning-points/fold.ts';
 import { disruptionIn } from '#history/turning-points/importance.ts';
-import { type Occurrence, partsOf, rankOf, serversOf, type TurningKind } from '#history/turning-points/types.ts';
-import { connectivityOf } from '#sim/analysis/connectivity.ts';
+import {
+  entriesOf,
+  type Occurrence,
+  partsOf,
+  rankOf,
+  serversOf,
+  type TurningKind,
+} from '#history/turning-points/types.ts';
+import { connectivityOf, isConnectedToMajority } from '#sim/analysis/connectivity.ts';
 import { hasMajority } from '#sim/analysis/reachability.ts';
 import { nodeOf } from '#sim/state/world.ts';
 import { candidacyText, defeatText, futileTimeoutText, splitText, winText } from './election-text.ts';
@@ -18,7 +25,13 @@ const WORDINGS: Readonly<Record<TurningKind, (telling: Telling) => PointText>> =
   },
   defeat: defeatText,
   stuckWrite: stuckWriteText,
-  stepDown: ({ point }) => playgroundHeading(point.main),
+  stepDown(telling) {
+    // A leader that removes itself can commit writes in the same event.
+    const hasWrites = entriesOf(telling.point.parts).some(({ kind }) => kind === 'command');
+    const { text, why } = playgroundHeading(telling.point.main);
+    const commit = hasWrites && commitClause(telling);
+    return { text, why: joinSentences(why, commit && `${commit}.`) };
+  },
   win: winText,
   futileTimeout: futileTimeoutText,
   read: ({ point: { main, parts } }) => ({
@@ -36,9 +49,10 @@ export function pointText(telling: Telling): PointText {
   const { point, earlier } = telling;
   const text = WORDINGS[point.main.kind](telling);
   const disruption = disruptionIn(point, earlier);
-  return disruption
-    ? { ...text, title: `S${disruption.server} returns and unseats S${disruption.stepDown.server}` }
-    : text;
+  if (!disruption) return text;
+  const { server, stepDown } = disruption;
+  const returns = isConnectedToMajority(telling.world(), server) ? ' returns and' : '';
+  return { ...text, title: `S${server}${returns} unseats S${stepDown.server}` };
 }
 
 /** A violation and a split vote are states, so their headings leave out what the event itself did. */

@@ -5,7 +5,7 @@ import type { ServerId } from '#raft/core/types.ts';
 import { activeRules } from '#raft/core/rules.ts';
 import { type QuorumStatus, quorumStatusOf } from './quorum-status.ts';
 import type { SimNode } from '../state/node.ts';
-import type { Connectivity } from './reachability.ts';
+import { type Connectivity, reachabilityOf } from './reachability.ts';
 import { isCut, nodeOf, type World } from '../state/world.ts';
 
 /** Counts `agreeingIds` toward a quorum, using the server's own configuration and the rules that are on. */
@@ -25,3 +25,14 @@ export const connectivityOf = (world: World): Connectivity => ({
   isCut: (from, to) => isCut(world, from, to),
   isQuorum: (server, agreeingIds) => hasQuorum(quorumStatusAt(world, nodeOf(world, server), agreeingIds)),
 });
+
+export function isConnectedToMajority(world: World, id: ServerId): boolean {
+  const network = connectivityOf(world);
+  return network.isQuorum(id, reachabilityOf(network, id).responding);
+}
+
+/** Returns the running leaders that are connected to a majority. */
+export const workingLeaders = (world: World): readonly ServerId[] =>
+  world.nodes.flatMap(({ id, status, server }) =>
+    status === 'up' && server.volatile.role.name === 'leader' && isConnectedToMajority(world, id) ? id : [],
+  );

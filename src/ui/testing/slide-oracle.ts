@@ -8,6 +8,7 @@ import { isMajority } from '#raft/core/quorum.ts';
 import type { Server } from '#raft/core/types.ts';
 import { isCommitted } from '#sim/analysis/commitment.ts';
 import { entryText } from '#sim/analysis/configuration.ts';
+import { persistentStateOf } from '#sim/state/node.ts';
 import type { SimEvent } from '#sim/state/types.ts';
 import { isCut, nodeOf, type World } from '#sim/state/world.ts';
 import {
@@ -52,7 +53,7 @@ const entriesNamed = (name: string, evidence: Evidence): readonly Entry[] =>
     .flatMap(gainedEntries)
     .filter((entry) => entryText(entry) === name);
 const holdersOf = ({ nodes }: World, entry: Entry): readonly number[] =>
-  nodes.filter(({ server }) => stores(server, entry)).map(({ id }) => id);
+  nodes.filter((node) => stores({ ...node.server, persistent: persistentStateOf(node) }, entry)).map(({ id }) => id);
 const configurationAt = (world: World, id: number) => configurationOf(nodeOf(world, id).server, world.options);
 const subjectOf = ({ headline }: SlideEvidence): number => idsIn(headline)[0]!;
 
@@ -96,7 +97,7 @@ const CLAIMS: readonly Claim[] = [
   ],
   ['(S\\d+) wins term (\\d+)', (ev, id, term) => eachDid(id, ev, (e) => wins(e) && termOf(e.after) === +term)],
   [
-    `It leads term (\\d+) with the votes? of (${SERVERS})(, whose .*)?`,
+    `S\\d+ leads term (\\d+) with the votes? of (${SERVERS})(, whose .*)?`,
     (ev, term, voters, aboutLogs) =>
       eachDid(voters, { ...ev, events: pastOf(ev) }, ({ envelope, before, after }) => {
         if (envelope?.body.type !== 'RequestVoteRequest' || after?.persistent.votedFor !== subjectOf(ev)) return false;
@@ -132,7 +133,7 @@ const CLAIMS: readonly Claim[] = [
     (ev, servers) => eachDid(servers, ev, (e) => stepsDown(e) && termOf(e.after) > termOf(e.before)),
   ],
   [
-    `(${SERVERS}) times? out(?: twice| (\\d+) times| without a majority|)(?: in all)?(?:, up to term (\\d+))?`,
+    `(${SERVERS}) times? out(?: twice| (\\d+) times| but can’t get a majority|)(?: in all)?(?:, up to term (\\d+))?`,
     (ev, servers, count = '1', term) => {
       const timeouts = futileTimeouts(servers, ev);
       return timeouts.length >= +count && (!term || timeouts.some((e) => termOf(e.after) === +term));
@@ -170,7 +171,7 @@ const CLAIMS: readonly Claim[] = [
     },
   ],
   [
-    '(.*) (?:is|are|had been) committed(?: with it| with them|, but S(\\d+) doesn’t know that yet)?',
+    '(.*) (?:is|are|had been) committed(?: with it| with them|, but S(\\d+) doesn’t know that)?',
     (ev, names, unaware) =>
       writesIn(names).every((name) =>
         entriesNamed(name, ev).some(
