@@ -64,7 +64,7 @@ test('a link restores the state, time, branches and view in another browser', as
   await page.keyboard.press('l');
   for (const id of [leader, follower]) await page.keyboard.press(String(id));
   await page.keyboard.press('Enter');
-  await expect(cluster.button(/^Undo (cut|partition)/)).toBeVisible();
+  await expect(cluster.button(/^Undo (“Cut|partition)/)).toBeVisible();
   await cluster.stepForward(3);
   await page.keyboard.press(String(majorityServer));
   await page.keyboard.press('c');

@@ -36,7 +36,7 @@ test('a link is cut and a partition is drawn with a finger, and each side is lab
   await cluster.button('Cut a link').tap();
   const link = await cluster.pointNearLink(3, 4, 18);
   await page.touchscreen.tap(link.x, link.y);
-  await expect(cluster.button(/^Undo cut/)).toBeVisible();
+  await expect(cluster.button(/^Undo “Cut/)).toBeVisible();
   await cluster.button('Heal').tap();
 
   // Chromium would count a tap so soon after Heal as a double tap, which the tools ignore.

@@ -97,6 +97,8 @@ test('on a phone a puzzle fits on the screen, and a summary of typed logs links 
 test('typed logs are analyzed, validated and used to start a run', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
+  await page.goto('./#cluster?seed=1&servers=5');
+  await expect(cluster.server(5)).toBeVisible();
   await page.goto('./#log-puzzles/editor');
   const editor = page.getByRole('main', { name: 'Log puzzles' });
   const log = (id: number) => editor.getByRole('textbox', { name: `Log of S${id} (entry terms)` });

@@ -22,19 +22,19 @@ test('names a rule or option by its new state, and a preset by its name', () => 
     'Undo “Rule off”',
   );
   expect(undoText('Undo', undoableCommand('setOption', { option: 'preVote', state: 'on' }))).toBe('Undo “PreVote on”');
-  expect(undoText('Redo', undoableCommand('setPreset', { preset: 'etcd' }))).toBe('Redo choose the etcd preset');
+  expect(undoText('Redo', undoableCommand('setPreset', { preset: 'etcd' }))).toBe('Redo “Choose the etcd preset”');
 });
 
 test('names a message by its sender and type', () => {
   const drop = undoableCommand('drop', { message: 2 }, { kind: 'requestVote', from: 1, to: 3 });
-  expect(undoText('Redo', drop)).toBe('Redo drop S1’s RequestVote');
+  expect(undoText('Redo', drop)).toBe('Redo “Drop S1’s RequestVote”');
 });
 
 test('uses the command’s label if its sentence is too long or does not start with “You”', () => {
   expect(undoText('Undo', undoableCommand('changeSetting', { setting: 'electionTimeoutMax', value: 400_000 }))).toBe(
-    'Undo change a setting',
+    'Undo “Change a setting”',
   );
-  expect(undoText('Undo', undoableCommand('timeout', { server: 1 }))).toBe('Undo make S1 time out');
+  expect(undoText('Undo', undoableCommand('timeout', { server: 1 }))).toBe('Undo “Time out S1”');
   expect(undoText('Undo', undoableCommand('write', { op: 'set', key: 'x', value: '1', target: 1 }))).toBe('Undo write');
 });
 
@@ -42,6 +42,6 @@ test('names a replay and a removed branch, and is empty if there is nothing to u
   expect(undoText('Undo', { kind: 'replay', enabledSwitch: 'commitsByCount' })).toBe(
     'Undo replay with the current-term commit rule',
   );
-  expect(undoText('Undo', { kind: 'removal', branch: 2 })).toBe('Undo remove branch 2');
+  expect(undoText('Undo', { kind: 'removal', branch: 2 })).toBe('Undo “Remove branch 2”');
   expect(undoText('Redo', null)).toBe('');
 });

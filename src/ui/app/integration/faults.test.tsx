@@ -52,7 +52,7 @@ test('keys and the context menu drop, delay, duplicate and deliver messages', as
   await fill(delay, '30');
   await press('Enter');
   expect(delay).not.toBeInTheDocument();
-  expect(button(/^Undo delay/i)).not.toHaveAttribute('aria-disabled', 'true');
+  expect(button(/^Undo “Delay/i)).not.toHaveAttribute('aria-disabled', 'true');
 });
 
 test('keys pause and resume a server, cut links in one or both directions, and heal them', async () => {
@@ -116,9 +116,9 @@ test('the Crash and Cut a link tools work by keyboard', async () => {
   expect(server(4)).not.toHaveAccessibleName(/down/);
   await user.click(button('Cut a link'));
   await press('1', '1', '3');
-  expect(queryButton(/^Undo cut/)).toBeNull();
+  expect(queryButton(/^Undo “Cut/)).toBeNull();
   await press('1');
-  expect(button(/^Undo cut/)).toBeVisible();
+  expect(button(/^Undo “Cut/)).toBeVisible();
   await user.click(button('Heal'));
   expect(queryButton('Heal')).toBeNull();
   expect(button('More')).toHaveFocus();

@@ -91,7 +91,7 @@ test('a message’s card has its main fields, and Details leads back to a messag
   expect(menu).toHaveAccessibleDescription(/^term\s1, lastLogIndex\s0, lastLogTerm\s0$/);
   await press('x');
   expect(screen.queryByRole('menu')).toBeNull();
-  expect(button(/^Undo drop/)).toBeVisible();
+  expect(button(/^Undo “Drop/)).toBeVisible();
   await user.click(button(/^Actions for Message/));
   expect(screen.getByRole('menuitem', { name: 'Go back to when it was sent' })).toBeVisible();
 });

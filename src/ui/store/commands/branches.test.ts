@@ -56,7 +56,7 @@ describe('branches', () => {
     expect(state().branches[1]!.name).toBe('Without S2');
     actions.removeBranch(2);
     await flushPromises();
-    expect(state()).toMatchObject({ branch: 1, undoLabel: 'Undo remove branch 2' });
+    expect(state()).toMatchObject({ branch: 1, undoLabel: 'Undo “Remove branch 2”' });
     expect(state().branches).toHaveLength(1);
     actions.undo();
     await flushPromises();

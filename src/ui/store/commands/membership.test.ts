@@ -19,7 +19,7 @@ async function startWithAddedServer(prepare: Parameters<typeof startTestStore>[0
   await flushPromises();
   actions.select({ kind: 'server', server: 6 });
   await flushPromises();
-  expect(state()).toMatchObject({ serverCount: 6, undoLabel: 'Undo add a server' });
+  expect(state()).toMatchObject({ serverCount: 6, undoLabel: 'Undo “Add a server”' });
   return testStore;
 }
 

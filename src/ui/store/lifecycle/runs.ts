@@ -5,7 +5,7 @@ import { type Run, SIMULATOR_VERSION } from '#sim/state/types.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { Player } from '../playback/player.ts';
-import { areAllDemoWrites } from '../run/demo-run.ts';
+import { areAllDemoWrites, withoutDemoWrites } from '../run/demo-run.ts';
 import type { FramePublisher } from '../run/frames.ts';
 import type { LessonRestrictions } from '../run/lesson-restrictions.ts';
 import { endsOnManualClock, isManualClockIdle } from '../run/position.ts';
@@ -50,7 +50,7 @@ interface OpenOptions {
 const CLUSTER_SIZE_LIMITS = { min: 1, max: 9 };
 const MAX_SEED = 0xffff_ffff;
 
-type State = ViewState & RunState & LifecycleState;
+type State = ViewState & RunState & LifecycleState & { readonly isWelcomeOpen: boolean };
 
 interface Dependencies {
   readonly store: SliceStore<State>;
@@ -86,6 +86,8 @@ export function createRuns({
   let lastOpenId = 0;
   /** The last run that was opened with commands that undo must not remove one by one. */
   let prebuiltRun: StoredRun | null = null;
+  /** False while the first run has only been behind the welcome or another page. */
+  let hasShownRun = false;
   const replaceEvent = createSliceEvent();
   const leaveEvent = createSliceEvent<Parameters<LeaveListener>>();
 
@@ -141,9 +143,12 @@ export function createRuns({
   async function switchTo(storedRun: StoredRun, { playing, addHistoryEntry }: SwitchOptions): Promise<string> {
     previousRun.discard();
     const previousUndoTarget = runBeforeSwitch;
-    runBeforeSwitch = runSerializer.getCurrent();
+    const departedRun = runSerializer.getCurrent();
+    const isUsersRun =
+      hasShownRun || departedRun?.scenario || withoutDemoWrites(departedRun?.run.commands ?? []).length > 0;
+    runBeforeSwitch = isUsersRun ? departedRun : null;
     const openedEvent = createSliceEvent();
-    if (addHistoryEntry) leaveEvent.emit(runBeforeSwitch, openedEvent.subscribe);
+    if (addHistoryEntry) leaveEvent.emit(departedRun, openedEvent.subscribe);
     const problem = await open(storedRun, { playing });
     if (problem !== '') {
       runBeforeSwitch = previousUndoTarget;
@@ -210,6 +215,7 @@ export function createRuns({
   });
 
   store.subscribe((state) => {
+    hasShownRun ||= state.run !== null && state.page === 'run' && !state.isWelcomeOpen;
     if (state.playing && selectShowsSteps(state)) setState({ isStepByStep: false });
   });
 

@@ -49,7 +49,7 @@ test('a found run plays as a branch that ends in the state that the model checke
   const { servers, branches, undoLabel } = await page.seekToEnd();
   expect(servers[id]!.role).toBe('leader');
   expect(page.state().eventCount).toBe(found.run.steps.at(-1)!.end.events);
-  expect([branches[1]!.name, undoLabel]).toEqual(['Can it?', 'Undo load model checker run']);
+  expect([branches[1]!.name, undoLabel]).toEqual(['Can it?', 'Undo “Load model checker run”']);
   page.actions.undo();
   expect(await page.actions.fetchStateHash()).toBe(hashBefore);
 });

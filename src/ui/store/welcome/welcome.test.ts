@@ -78,3 +78,11 @@ test('an embed has no welcome', async () => {
   });
   expect(state()).toMatchObject({ isWelcomeOpen: false, currentTime: 0 });
 });
+
+test('the first cluster can’t be undone, because the demo was not the user’s, but the second can', async () => {
+  const { state, actions } = await startFirstVisit();
+  await actions.startSteps();
+  expect(state().undoLabel).toBe('');
+  await actions.startSteps();
+  expect(state().undoLabel).toBe('Undo new cluster');
+});

@@ -65,7 +65,7 @@ export const logEditorText = {
   createAssignment: 'Create an assignment',
   /** `hasVoted` is false if every server is in term 0, which has no election. */
   startNote: (hasVoted: boolean) =>
-    `The run starts paused. Every server is a follower${hasVoted ? ' and has already voted in its current term' : ''}. Use Undo to return to the previous run.`,
+    `The run starts paused. Every server is a follower${hasVoted ? ' and has already voted in its current term' : ''}. If a run is open, Undo returns to it.`,
   fixProblemsFirst: (ids: readonly number[]) =>
     `Fix the ${plural(ids.length, 'problem', 'problems')} shown for ${serverNames(ids)} first.`,
 
