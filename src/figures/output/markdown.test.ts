@@ -19,7 +19,7 @@ test('has the steps with their results, the violation, the logs and the text', (
     6. **Write x=2.** n1 appends x=2 as entry 3. C2 waits for the result.
     7. **Replicate to n2.** n2 stores entries 2 and 3, n1 advances commitIndex to 3, and the writes x=1 and x=2 succeed. *n2 stores both entries, so n1 commits them.*
     8. **Deliver delayed from n1 to n2.** n2 deletes x=2. Entry 2 does not conflict with the request, so n2 should have kept it. The check for conflicts before truncation is turned off. *The old request arrives, and n2 deletes entry 3.*
-    9. **Elect n2 with n3.** n2 wins term 30 with a vote from n3, then appends a no-op. The simulator drops n2’s earlier acknowledgment to n1, because it keeps only the newest message on a link between steps. *n2 wins without the committed entry.*
+    9. **Elect n2 with n3.** n2 wins term 30 with a vote from n3, then appends a no-op. *n2 wins without the committed entry.*
 
     **Leader Completeness is violated.** n2 has become leader of term 30 without entry 3, which was committed in term 29.
 

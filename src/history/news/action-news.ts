@@ -1,17 +1,21 @@
 /** Chooses the news of one action under the manual clock: a step, or a command outside of any step. */
 import { lastIndex, termAt } from '#raft/core/log.ts';
 import type { ServerId } from '#raft/core/types.ts';
+import { messageKind } from '#sim/network/message-kind.ts';
 import { EventMark, type SimEvent } from '#sim/state/types.ts';
 import { decodeStep } from '#sim/steps/definitions.ts';
 import { outcomesOf } from '../describe/event-row.ts';
 import type { EventOutcome } from '../describe/outcome.ts';
 import type { History } from '../record/history.ts';
 import { eventById } from '../record/replay.ts';
+import { isLateVoteReply } from '../steps/elections.ts';
 import { defeatAsOf } from './defeats.ts';
 import { newsOfEvent, spanOf, topNewsAmong, withOtherNews } from './ranking.ts';
 import { repairIn } from './repairs.ts';
 import { writeAppendedIn } from './stuck-writes.ts';
 import type { CatchUp, EventNews } from './types.ts';
+
+const MORE_THAN_HEARTBEATS = EventMark.append | EventMark.commit | EventMark.client | EventMark.ruleRejection;
 
 export interface NewsOfAction {
   readonly top: EventNews | null;
@@ -43,7 +47,10 @@ export function newsOfAction(history: History, events: readonly SimEvent[]): New
     const defeat = defeatNews(history, events);
     return tell(defeat, defeat === null && ranked?.kind === 'stepDown' ? 'untold' : 'none');
   }
-  return tell(name === 'replicate' && ranked === null ? catchUpNews(history, events) : null);
+  if (ranked !== null) return tell(null);
+  if (name === 'replicate') return tell(catchUpNews(history, events) ?? announcementNews(history, events));
+  const heartbeat = main && name === 'heartbeat' ? newsInDetail(history, main) : null;
+  return tell(heartbeat?.repair ? heartbeat : null);
 }
 
 /** Adds what is told only about a single event, which has just happened: its part in a repair or in a lost election. */
@@ -52,6 +59,11 @@ export function newsInDetail(history: History, event: SimEvent): EventNews {
   const has = (kind: EventOutcome['what']): boolean => news.row.outcomes.some(({ what }) => what === kind);
   const defeat = news.kind === 'detail' && (has('countsVote') || has('countsPreVote')) && defeatAsOf(history, event);
   if (defeat) return { ...news, defeat };
+  if (has('ignores') && isLateVoteReply(event))
+    return {
+      ...news,
+      lateReply: { voter: event.envelope!.from, isGranted: messageKind(event.envelope!) === 'voteGranted' },
+    };
   const repair = repairIn(history, history.world, event);
   // A request that a leader sends is told only if the event did nothing more important.
   const isMinor = news.kind === 'detail' && event.envelope?.body.type !== 'ClientRequest';
@@ -124,4 +136,14 @@ function catchUpNews(history: History, events: readonly SimEvent[]): EventNews |
   }
   const followers = [...new Set(changes.map(({ server }) => server))].sort((a, b) => a - b);
   return { ...newsOfEvent(history, last), sender: leader, catchUps: followers.map(catchUpOf) };
+}
+
+function announcementNews(history: History, events: readonly SimEvent[]): EventNews | null {
+  if (events.some(({ marks }) => (marks & MORE_THAN_HEARTBEATS) !== 0)) return null;
+  const arrivals = events.filter((event) => outcomesOf(event).some(({ what }) => what === 'followsLeader'));
+  const last = arrivals.at(-1);
+  if (last === undefined || arrivals.some(({ envelope }) => messageKind(envelope!) !== 'heartbeat')) return null;
+  const followers = arrivals.map(({ server }) => server).sort((a, b) => a - b);
+  const announcement = { leader: last.envelope!.from, term: last.after!.persistent.currentTerm, followers };
+  return { ...newsOfEvent(history, last), announcement };
 }

@@ -130,6 +130,10 @@ export interface EventNews {
   readonly regrouping?: Regrouping;
   /** For a server's response to a read, the result that has reached the client. */
   readonly read?: EventOutcomeOf<'clientGetsReadResult'>;
+  /** For a reply to RequestVote that reaches a server after it has won that election. */
+  readonly lateReply?: { readonly voter: ServerId; readonly isGranted: boolean };
+  /** For a round of heartbeats that does nothing else, the servers that learn from it who leads their term. */
+  readonly announcement?: { readonly leader: ServerId; readonly term: Term; readonly followers: readonly ServerId[] };
   readonly catchUps?: readonly CatchUp[];
   /** For a win that stands for several events, the number of votes that arrived in them after the deciding one. */
   readonly lateVotes?: number;

@@ -29,6 +29,8 @@ export interface NewsSource {
   readonly main: SimEvent | undefined;
   /** The ids of the messages that were delayed when the step began. */
   delayedIds(): ReadonlySet<MessageId>;
+  /** Whether the message that this event drops could no longer have changed anything. */
+  isIdleDrop(drop: SimEvent): boolean;
 }
 
 const ALWAYS_TOLD: ReadonlySet<EventOutcome['what']> = new Set([
@@ -256,6 +258,7 @@ function restartNews(event: SimEvent): NewsOf<'restart'> {
 
 function lossNews(event: SimEvent, source: NewsSource): NewsOf<'losses'> | null {
   const state = lossState(event, source);
+  if ((state === 'dropped' || state === 'replaced') && source.isIdleDrop(event)) return null;
   return state && { event: event.id, kind: 'losses', state, count: 1, messages: [summarizeMessage(event.envelope!)] };
 }
 

@@ -5,6 +5,7 @@
 import type { Run } from '#sim/state/types.ts';
 import type { StepCommand } from '#sim/state/world.ts';
 import { decodeStep, MAX_STEPS, parseStep, type UnparsedStep } from '#sim/steps/definitions.ts';
+import { type ExampleId, exampleSteps } from '#sim/steps/examples.ts';
 import { type Expansion, expandStep, skipStep, type StepName } from '#sim/steps/expand.ts';
 import type { ParseResult } from '#sim/util/validation.ts';
 import {
@@ -98,6 +99,18 @@ export function takeStep(branches: Branches, { step, minId, joinsPrevious = fals
   return rewrite(branches, { title, from, to: point, expansion });
 }
 
+/** Adds an example's steps after the present, which stays where it is. A single undo removes them all. */
+export function addExample(branches: Branches, example: ExampleId, minId: number): EditResult {
+  const { history } = shownBranch(branches);
+  if (history.end.run.commands.length > 0) return { ok: false, problem: 'An example needs an empty list of steps.' };
+  const firstId = Math.max(minId, highestStepId(branches) + 1);
+  const added = exampleSteps(history.world, example)?.map((step, i) => ({ ...step, id: firstId + i }));
+  if (added === undefined) return { ok: false, problem: 'This example doesn’t work in this cluster.' };
+  branches.lastStepId = added.at(-1)!.id;
+  const present = currentMoment(history);
+  return rewrite(branches, { title: 'Add example', from: present, to: present, expansion: null, added });
+}
+
 function joinReplicates({ command, start }: RecordedStep, step: UnparsedStep) {
   const [first, second] = [decodeStep(command.args.action), step].map((unparsed) => {
     const parsed = parseStep(unparsed);
@@ -145,10 +158,12 @@ interface Rewrite {
   readonly from: Moment;
   readonly to: Moment;
   readonly expansion: Expansion | null;
+  /** New steps that come after the present. */
+  readonly added?: readonly StepName[];
 }
 
 /** Only steps can be played again. If anything else follows, the old version stays as a branch. */
-function rewrite(branches: Branches, { title, from, to, expansion }: Rewrite): EditResult {
+function rewrite(branches: Branches, { title, from, to, expansion, added = [] }: Rewrite): EditResult {
   const branch = shownBranch(branches);
   const actions = listActions(branch.history);
   const later = actions.filter(({ start }) => start.events >= to.events);
@@ -164,7 +179,7 @@ function rewrite(branches: Branches, { title, from, to, expansion }: Rewrite): E
   const firstCommandIndex = history.world.nextCommandIndex;
   if (expansion !== null) recordExpansion(history, expansion);
   const present = insertionPoint(history);
-  const steps = laterSteps.map(({ command }) => command.args);
+  const steps = [...added, ...laterSteps.map(({ command }) => command.args)];
   // The steps after a skipped one stay skipped.
   playAgain(history, steps, present.events < history.world.events);
   seek(history, present);

@@ -69,3 +69,9 @@ export function denialReasonOf(outcome: EventOutcome): VoteDenialReason | null {
   if (outcome.what === 'ignoresCandidate') return 'hearsLeader';
   return outcome.what === 'deniesVote' || outcome.what === 'deniesPreVote' ? outcome.reason : null;
 }
+
+/** Whether a reply to RequestVote reaches a server that has already won that election. */
+export const isLateVoteReply = ({ envelope, before }: SimEvent): boolean =>
+  envelope?.body.type === 'RequestVoteResponse' &&
+  before?.volatile.role.name === 'leader' &&
+  envelope.body.term === before.persistent.currentTerm;

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { scaledCaseCount } from '#dev/testing/cases.ts';
+import { messagesInFlight } from '#sim/network/network.ts';
 import type { StepInput } from '#sim/steps/definitions.ts';
 import { type NextStep, nextStep } from '#sim/steps/next-step.ts';
 import { type Branches, shownHistory } from '../branches/branch.ts';
@@ -7,15 +8,20 @@ import {
   type Changes,
   crash,
   elect,
+  HEAL,
   isolate,
   manualRun,
   message,
   playSteps,
   replicate,
+  restart,
   timeout,
+  transcriptOf,
   tryStep,
   WRITE,
 } from '../testing/steps.ts';
+import { playRandomSteps } from '../testing/random-steps.ts';
+import { takeNextStep } from './next-step.ts';
 
 const after = (steps: readonly StepInput[], servers = 5, changes: Changes = {}, seed = 1): Branches =>
   playSteps(manualRun(servers, { noop: false, ...changes }, seed), steps);
@@ -25,9 +31,9 @@ const nextOf = (branches: Branches): NextStep | null => nextStep(shownHistory(br
 function follow(branches: Branches): readonly string[] {
   const titles: string[] = [];
   while (titles.length < 300) {
-    const { step, title, suggestion } = nextOf(branches)!;
+    const { title, suggestion } = nextOf(branches)!;
     if (suggestion) return [...titles, `${suggestion}: ${title}`];
-    expect(tryStep(branches, step)).toBe('');
+    expect(takeNextStep(branches, 1)).toEqual({ ok: true });
     titles.push(title);
   }
   throw new Error(`The steps don’t end: ${titles.slice(-20).join(', ')}`);
@@ -38,7 +44,7 @@ const leadersOf = (branches: Branches): readonly number[] =>
     .world.nodes.filter(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader')
     .map(({ id }) => id);
 
-test('a new cluster gets a leader through a timeout and every vote, and then a write is suggested', () => {
+test('a new cluster gets a leader through a timeout and the deciding votes, and then a write is suggested', () => {
   const branches = after([], 3);
   const titles = follow(branches);
   const [leader] = leadersOf(branches);
@@ -46,11 +52,55 @@ test('a new cluster gets a leader through a timeout and every vote, and then a w
   expect(titles).toEqual([
     `Time out S${leader}`,
     ...others.map((id) => `Deliver S${leader}’s RequestVote to S${id}`),
-    ...others.map((id) => `Deliver S${id}’s vote for S${leader}`),
-    ...others.map((id) => `Deliver S${leader}’s heartbeat to S${id}`),
-    ...others.map((id) => `Deliver S${id}’s acknowledgment to S${leader}`),
+    `Deliver S${others[0]}’s vote for S${leader}`,
+    'Deliver late votes and replicate',
     'write: Write x=1',
   ]);
+});
+
+test('late votes and rounds that only succeed take one press, which leaves no message', () => {
+  const branches = after([]);
+  expect(follow(branches).slice(7)).toEqual(['Deliver late votes and replicate', 'write: Write x=1']);
+  expect(transcriptOf(branches).join()).not.toContain('simulator');
+  expect(transcriptOf(branches).at(-2)).toMatch(/^Deliver S\d’s vote .* has already won\.$/);
+  const contested = after([timeout(1), timeout(3)]);
+  follow(contested);
+  for (const each of [branches, contested]) expect(messagesInFlight(shownHistory(each).world)).toEqual([]);
+  const settled = [elect(1), WRITE, replicate(), replicate()];
+  const oneRound = ['Replicate to all', 'fault: Crash S1'];
+  expect(follow(after([...settled, { name: 'heartbeat', args: { server: 1 } }]))).toEqual(oneRound);
+  expect(follow(after([crash(5), ...settled, restart(5)]))).toEqual(oneRound);
+});
+
+test('each message of a repair has its own step, after one for the other followers', () => {
+  expect(follow(after([elect(1), WRITE, replicate(2, 3, 4), message('drop', 1, 5), elect(2)]))).toMatchInlineSnapshot(`
+    [
+      "Replicate to S1, S3 and S4",
+      "Deliver S2’s heartbeat to S5",
+      "Deliver S5’s AppendEntries rejection to S2",
+      "Deliver S2’s AppendEntries to S5",
+      "Deliver S5’s acknowledgment to S2",
+      "write: Write x=2",
+    ]
+  `);
+});
+
+test('a repair for which no message waits starts with the leader’s requests', () => {
+  const conflict = [elect(1), isolate(1), WRITE, elect(2), WRITE, replicate(), HEAL];
+  expect(follow(after(conflict))).toMatchInlineSnapshot(`
+    [
+      "Fire S2’s heartbeat timer",
+      "Replicate to S3, S4 and S5",
+      "Deliver S2’s AppendEntries to S1",
+      "Deliver S1’s acknowledgment to S2",
+      "fault: Crash S2",
+    ]
+  `);
+});
+
+test('a follower that the leader can’t repair doesn’t keep Next busy', () => {
+  const wipe: StepInput = { name: 'restart', args: { server: 3, lose: 'all' } };
+  expect(follow(after([elect(1), WRITE, replicate(), crash(3), wipe], 3)).at(-1)).toBe('fault: Crash S1');
 });
 
 test('Replicate is next only while it changes something, and then a fault is suggested', () => {
@@ -104,4 +154,19 @@ describe.each<[string, number, Changes]>([
       expect(suggestions).toEqual(new Set(['write', 'fault', 'repair']));
     }
   });
+});
+
+test('after random steps, Next never replicates forever', { tags: ['slow'] }, () => {
+  for (let seed = 1; seed <= scaledCaseCount(40); seed++) {
+    const branches = playRandomSteps(seed, 20);
+    const titles: string[] = [];
+    for (
+      let next = nextOf(branches);
+      next && !next.suggestion && next.step.name !== 'timeout';
+      next = nextOf(branches)
+    ) {
+      expect(titles.push(next.title), `seed ${seed}: ${titles.slice(-6).join()}`).toBeLessThan(150);
+      expect(takeNextStep(branches, 1)).toEqual({ ok: true });
+    }
+  }
 });

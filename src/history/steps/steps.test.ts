@@ -114,7 +114,7 @@ describe('published stories', () => {
         "Write x=2: S1 appends x=2 as entry 3. C2 waits for the result.",
         "Replicate to S2: S2 stores entries 2 and 3, S1 advances commitIndex to 3, and the writes x=1 and x=2 succeed.",
         "Deliver S1’s delayed AppendEntries to S2: S2 deletes x=2. Entry 2 does not conflict with the request, so S2 should have kept it. The check for conflicts before truncation is turned off.",
-        "Elect S2 with S3: S2 wins term 2 with a vote from S3, then appends a no-op. The simulator drops S2’s earlier acknowledgment to S1, because it keeps only the newest message on a link between steps.",
+        "Elect S2 with S3: S2 wins term 2 with a vote from S3, then appends a no-op.",
       ]
     `);
     expect(violationsOf(branches)).toEqual(['leaderCompleteness']);

@@ -9,7 +9,8 @@ import { describeEvent } from '../describe/event-row.ts';
 import type { EventRow } from '../describe/types.ts';
 import { collectNews, type StepTopic } from './collect-news.ts';
 import { condenseNews } from './condense-news.ts';
-import { decisiveEventIn, summarizeElection } from './elections.ts';
+import { decisiveEventIn, isLateVoteReply, summarizeElection } from './elections.ts';
+import { createIdleDropTest } from './idle-drops.ts';
 import type { ElectionSummary, StepNews } from './news.ts';
 import { type Regrouping, regroupingBy } from './regrouping.ts';
 import { changeWait, operationWait, type StepWait } from './waits.ts';
@@ -31,6 +32,8 @@ export interface StepSummary {
   /** In the order in which it happened. */
   readonly news: readonly StepNews[];
   readonly wait: StepWait | null;
+  /** Set if the main event delivers a reply to a server that has already won that election. */
+  readonly isLateVoteReply?: true;
   /** For a partition, what it has changed. */
   readonly regrouping?: Regrouping;
 }
@@ -46,8 +49,8 @@ const TOPICS: Readonly<Partial<Record<SummarizedAction['name'], StepTopic>>> = {
 };
 
 /**
- * `events` start with a step or a command. `worldBefore` is called only if the step is a partition, loses a message on a
- * cut link or delays one. Without it, the summary doesn't say which links are restored or which messages are delayed.
+ * `events` start with a step or a command. `worldBefore` is called only if the step is a partition, or loses or delays a
+ * message. Without it, the summary doesn't say which links are restored or which messages are delayed, and has every drop.
  */
 export const summarizeAction = (events: readonly SimEvent[], worldBefore?: () => World): StepSummary =>
   summarize(actionIn(events), events, worldBefore);
@@ -78,6 +81,7 @@ function summarize(action: SummarizedAction, events: readonly SimEvent[], worldB
     topic,
     main,
     delayedIds: () => (delayedIds ??= worldBefore ? delayedIdsOf(worldBefore()) : new Set()),
+    isIdleDrop: worldBefore ? createIdleDropTest(worldBefore) : () => false,
   });
   return {
     action,
@@ -86,6 +90,7 @@ function summarize(action: SummarizedAction, events: readonly SimEvent[], worldB
     election: decisive ? summarizeElection(events, decisive) : null,
     news: condenseNews(news.filter((item) => !ACTS_IN_NETWORK.includes(name) || item.event !== main?.id)),
     wait: waitAfter(action, events),
+    ...(main && isLateVoteReply(main) && { isLateVoteReply: true }),
     ...(name === 'partition' && main && worldBefore && { regrouping: regroupingBy(main.command!, worldBefore()) }),
   };
 }

@@ -3,7 +3,7 @@ import type { EventOutcome, EventOutcomeOf } from '#history/describe/outcome.ts'
 import type { EventRow } from '#history/describe/types.ts';
 import type { CommittedSpan, EventNews, News, RepairReply, RepairRequest } from '#history/news/types.ts';
 import { isStepDown } from '#history/steps/news.ts';
-import { formatList, plural, serverNames } from '#sim/util/english.ts';
+import { formatList, plural, serverNames, shortServerNames } from '#sim/util/english.ts';
 import { dataText, entryRangeText } from '../core/names.ts';
 import { plainText } from '../core/parts.ts';
 import { COMMANDS_FORCING_NORMAL_EVENTS, sentenceOf } from '../events/event-sentence.ts';
@@ -64,6 +64,8 @@ function ownHeading(news: EventNews, basis: News['basis']): Partial<EventHeading
   }
   if (stuckWrite) return stuckWriteHeading(row.server, find(row, 'appendsCommand')!.command, stuckWrite);
   if (read) return { text: readText(read) };
+  if (news.lateReply) return lateReplyHeading(row, news.lateReply);
+  if (news.announcement) return announcementHeading(news.announcement);
   if (catchUps) return catchUpHeading(news.sender!, catchUps);
   if (kind === 'deletion') return deletionHeading(news, basis);
   if (kind === 'win') return winHeading(news);
@@ -120,6 +122,19 @@ function winHeading({ row, lateVotes = 0 }: EventNews): Partial<EventHeading> {
         : `${votes} of ${voterCount} votes are a majority`;
   return { text, why: `${majority}, so it leads term ${term}${appendNoteFor(row) ? ' and appends a no-op' : ''}.` };
 }
+
+const lateReplyHeading = (
+  { server }: EventRow,
+  { voter, isGranted }: NonNullable<EventNews['lateReply']>,
+): EventHeading => ({
+  text: `S${voter}’s ${isGranted ? 'vote' : 'denial'} arrives after S${server} has already won`,
+  why: `S${server} no longer counts votes, so nothing changes.`,
+});
+
+const announcementHeading = ({ leader, term, followers }: NonNullable<EventNews['announcement']>): EventHeading => ({
+  text: `S${leader}’s heartbeat reaches ${shortServerNames(followers)}`,
+  why: `${plural(followers.length, 'It learns', 'They learn')} that S${leader} is the leader of term ${term}.`,
+});
 
 function stepDownHeading({ row, repair, previousTerm }: EventNews): Partial<EventHeading> {
   const text = `S${row.server} steps down`;

@@ -46,6 +46,30 @@ const STARTED = [elect(1), replicate()];
 const S3_BEHIND = [...STARTED, crash(3), WRITE, replicate(), restart(3)];
 const NO_NOOP = { noop: false };
 
+describe('after a win', () => {
+  const win = [timeout(1), message('deliver', 1, 2), message('deliver', 1, 3), message('deliver', 2, 1)];
+  const textAfter = (...steps: readonly StepInput[]): string => headingAfter(3, steps, { noop: false }).text;
+
+  test('a late reply is named, unless it is from an earlier election', () => {
+    const reply = message('deliver', 3, 1);
+    expect(textAfter(...win, reply)).toBe('S3’s vote arrives after S1 has already won');
+    expect(textAfter(timeout(3), ...win, reply)).toBe('S3’s denial arrives after S1 has already won');
+    const earlier = [timeout(1), message('deliver', 1, 3), message('delay', 3, 1), timeout(1), elect(1, 2)];
+    expect(textAfter(...earlier, reply)).toBe('S1 ignores a reply from S3');
+  });
+
+  test('only the first round of heartbeats announces the leader', () => {
+    expect(textAfter(...win, replicate())).toBe('S1’s heartbeat reaches S2 and S3');
+    expect(textAfter(...win, replicate(), replicate())).not.toContain('heartbeat');
+    expect(textAfter(...win, WRITE, replicate())).toBe('x=1 is committed');
+  });
+
+  test('a heartbeat that starts a repair is told as that', () => {
+    const conflict = [...win, isolate(1), WRITE, elect(2), WRITE, replicate(), HEAL];
+    expect(textAfter(...conflict, { name: 'heartbeat', args: { server: 2 } })).toBe('S2 sends AppendEntries to S1');
+  });
+});
+
 describe('a write', () => {
   test('is the heading although its request also goes to a follower that is behind', () => {
     expect(headingAfter(3, [...S3_BEHIND, WRITE]).text).toBe('S1 appends x=2 as entry 3');

@@ -634,3 +634,15 @@ test('a message that only the simulator drops is not simply lost', () => {
   expect(lastRowAfter(crash(2))).toBe('Crash S2: S2 is down. S1’s RequestVote to S2 is lost.');
   expect(lastRowAfter(timeout(1))).toMatch(/ The simulator drops S1’s earlier RequestVote to S2, because it keeps /);
 });
+
+test('a dropped message is mentioned only if it could still have changed something', () => {
+  const lastRowOf = (steps: readonly StepInput[], changes = {}) =>
+    transcriptOf(playSteps(manualRun(3, changes), steps)).at(-1);
+  const rivals = [timeout(1), timeout(3), message('deliver', 1, 3)];
+  expect(lastRowOf(rivals)).not.toContain('simulator');
+  expect(lastRowOf([timeout(3), ...rivals])).toContain('The simulator drops S3’s earlier RequestVote to S1');
+  expect(lastRowOf(rivals, { disabledRules: ['votesTwice'] })).toContain('The simulator drops');
+  const votes = [timeout(1), message('deliver', 1, 2), message('deliver', 1, 3)];
+  expect(lastRowOf([...votes, crash(3)])).toContain('The simulator drops S3’s vote');
+  expect(lastRowOf([...votes, message('deliver', 2, 1), crash(3)])).not.toContain('simulator');
+});

@@ -79,7 +79,8 @@ const SELF_EXPLANATORY: readonly SummarizedAction['name'][] = [
 const NEEDS_NO_REASON: readonly EventOutcome['what'][] = ['followsLeader', 'learnsConfiguration', 'compacts'];
 
 /** Explains the most important outcome of the main event. */
-function explainedNews({ action, mainEvent, wait }: StepSummary, mainNews: readonly StepNews[]): Explanation | null {
+function explainedNews(summary: StepSummary, mainNews: readonly StepNews[]): Explanation | null {
+  const { action, mainEvent, wait, isLateVoteReply } = summary;
   const outcomes = mainEvent?.outcomes ?? [];
   const newsAbout = (what: string): StepNews | undefined =>
     mainNews.find(
@@ -93,6 +94,8 @@ function explainedNews({ action, mainEvent, wait }: StepSummary, mainNews: reado
     !['doesNotCampaign', 'abortsChange', 'stepsDownWithoutQuorum'].includes(outcome.what)
   )
     return null;
+  if (isLateVoteReply && outcome.what === 'ignores')
+    return { news: newsAbout('ignores')!, headline: '', reason: `S${mainEvent!.server} has already won.` };
   const { headline, reason, rule } = sentencesOf(mainEvent!)[position]!;
   // The candidate's log may have grown since it sent the request.
   const quotesLogEnd =

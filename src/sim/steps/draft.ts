@@ -58,7 +58,11 @@ export function requireRecipients(draft: StepDraft, from: ServerId, servers: rea
 }
 
 /** The servers among these that are running, and that can exchange messages with `from`. */
-export const reachableFrom = ({ world }: StepDraft, from: ServerId, servers: readonly ServerId[]): ServerId[] =>
+export const reachableFrom = (
+  { world }: Pick<StepDraft, 'world'>,
+  from: ServerId,
+  servers: readonly ServerId[],
+): ServerId[] =>
   servers.filter(
     (id) =>
       id !== from &&

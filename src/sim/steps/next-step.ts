@@ -2,18 +2,22 @@
 import { configurationOf, isVoterIn } from '#raft/core/configuration.ts';
 import { entryAt, lastIndex, lastTerm } from '#raft/core/log.ts';
 import { countQuorum, hasQuorum, quorumOfServer } from '#raft/core/quorum.ts';
-import type { ServerId } from '#raft/core/types.ts';
+import { replicationTargetsOf } from '#raft/core/replication-targets.ts';
+import type { Server, ServerId } from '#raft/core/types.ts';
 import { newestLeader } from '../analysis/configuration.ts';
 import { currentSplitVote } from '../analysis/split-vote.ts';
 import { losesEverything } from '../network/degraded-links.ts';
 import { messageTerm, summarizeMessage } from '../network/message-kind.ts';
+import { messagesInFlight } from '../network/network.ts';
 import type { Envelope } from '../state/envelope.ts';
 import type { SimNode } from '../state/node.ts';
 import type { MessageId } from '../state/types.ts';
-import type { StepCommand, World } from '../state/world.ts';
+import { nodeOf, type StepCommand, type World } from '../state/world.ts';
 import type { StepInput } from './definitions.ts';
+import { reachableFrom } from './draft.ts';
 import { expandStep } from './expand.ts';
 import { addressOf, delayedIdsOf, standingMessages } from './messages.ts';
+import { followerIn, isLeftFromElection, onlySucceeds } from './routine.ts';
 import { stepTitle } from './titles.ts';
 
 export interface NextStep {
@@ -21,6 +25,10 @@ export interface NextStep {
   readonly title: string;
   /** The message that the step delivers. */
   readonly message?: MessageId;
+  /** If the step delivers a whole round of waiting messages, the oldest of them. */
+  readonly firstOfRound?: MessageId;
+  /** Set if the late messages of an election arrive first, each in a step of its own. */
+  readonly followsLateVotes?: true;
   /** Set if the cluster would change nothing by itself, so that the step comes from outside. */
   readonly suggestion?: Suggestion;
 }
@@ -29,27 +37,73 @@ export type Suggestion = 'write' | 'fault' | 'repair';
 
 /** Returns null if no step would change anything. */
 export function nextStep(world: World): NextStep | null {
-  const message = currentSplitVote(world) === null ? nextMessage(world) : undefined;
+  const waiting = currentSplitVote(world) === null ? messagesInOrder(world) : [];
+  const messages = waiting.filter((message) => !isLeftFromElection(world, message));
+  const round = routineRound(world, messages);
+  if (round !== null && messages.length < waiting.length)
+    return { ...round, title: 'Deliver late votes and replicate', followsLateVotes: true };
+  if (round !== null) return round;
+  const [message] = messages;
   if (message !== undefined) {
     const step = { name: 'deliver', args: addressOf(world, message.id)! } as const;
     return { step, title: stepTitle(step, summarizeMessage(message)), message: message.id };
   }
-  const before = progressOf(world);
   for (const { step, suggestion } of possibleSteps(world)) {
-    const expansion = expandStep(world, step, 1);
-    // A pre-candidate that tries again changes no state, but asks again.
-    if (expansion.ok && (step.name === 'timeout' || progressOf(expansion.world) !== before))
-      return { step, title: (expansion.commands[0] as StepCommand).args.title, ...(suggestion && { suggestion }) };
+    const trial = tryStep(world, step);
+    // A heartbeat, or a pre-candidate that tries again, changes no state, but sends requests.
+    if (trial && (trial.makesProgress || step.name === 'timeout' || step.name === 'heartbeat'))
+      return { step, title: trial.title, ...(suggestion && { suggestion }) };
   }
   return null;
 }
 
-/** The oldest message of the highest term. Those of older terms would only be rejected. */
-function nextMessage(world: World): Envelope | undefined {
+/** The step that delivers a message which is left from an election, or null if none waits. */
+export function lateDelivery(world: World): StepInput | null {
+  const message = messagesInOrder(world).find((other) => isLeftFromElection(world, other));
+  return message ? { name: 'deliver', args: addressOf(world, message.id)! } : null;
+}
+
+/** Returns null if the step is not possible. */
+function tryStep(world: World, step: StepInput): { title: string; makesProgress: boolean; after: World } | null {
+  const expansion = expandStep(world, step, 1);
+  if (!expansion.ok) return null;
+  const { title } = (expansion.commands[0] as StepCommand).args;
+  return { title, makesProgress: progressOf(expansion.world) !== progressOf(world), after: expansion.world };
+}
+
+/** The waiting messages, from the oldest of the highest term. Those of older terms would only be rejected. */
+function messagesInOrder(world: World): readonly Envelope[] {
   const delayedIds = delayedIdsOf(world);
   return standingMessages(world, delayedIds)
     .filter(({ id }) => !delayedIds.has(id))
-    .sort((a, b) => messageTerm(b) - messageTerm(a) || a.id - b.id)[0];
+    .sort((a, b) => messageTerm(b) - messageTerm(a) || a.id - b.id);
+}
+
+/** The Replicate that stands for the waiting messages which only succeed, unless another message must come first. */
+function routineRound(world: World, messages: readonly Envelope[]): NextStep | null {
+  const leader = newestLeader(world)?.server;
+  if (leader === undefined) return null;
+  const current = messages.filter((message) => messageTerm(message) >= leader.persistent.currentTerm);
+  if (current.some((message) => followerIn(leader, message) === undefined)) return null;
+  const { routine, others } = followersOf(world, leader);
+  const round = current.filter((message) => routine.includes(followerIn(leader, message)!));
+  // A single reply needs no new round, and may be the end of a repair.
+  if (round.length === 0 || (round.length === 1 && round[0]!.to === leader.id)) return null;
+  const isInRound = (id: ServerId): boolean => round.some((message) => followerIn(leader, message) === id);
+  const step = { name: 'replicate', args: { to: others.length === 0 ? [] : routine.filter(isInRound) } } as const;
+  const trial = tryStep(world, step);
+  const isUseful =
+    trial && (trial.makesProgress || messagesInFlight(trial.after).length < messagesInFlight(world).length);
+  return isUseful ? { step, title: trial.title, firstOfRound: round[0]!.id } : null;
+}
+
+/** The followers that the leader can reach. Replication to the `routine` ones only succeeds. */
+function followersOf(world: World, leader: Server): Record<'routine' | 'others', readonly ServerId[]> {
+  const { role } = leader.volatile;
+  const targets = role.name === 'leader' ? replicationTargetsOf(leader, role, world.options) : [];
+  const followers = reachableFrom({ world }, leader.id, targets);
+  const routine = followers.filter((id) => onlySucceeds(leader, nodeOf(world, id).server));
+  return { routine, others: followers.filter((id) => !routine.includes(id)) };
 }
 
 /** Yields the steps in the order in which they are tried. */
@@ -58,7 +112,13 @@ function* possibleSteps(world: World): Generator<Pick<NextStep, 'step' | 'sugges
   for (const { id: server, pendingWrites } of running)
     if (pendingWrites.length > 0) yield { step: { name: 'completeWrite', args: { server } } };
   const newest = newestLeader(world);
-  if (newest !== null) yield { step: { name: 'replicate', args: { to: [] } } };
+  if (newest !== null) {
+    // Replicate would do a whole repair in one step, so the leader only sends its requests.
+    const { others } = followersOf(world, newest.server);
+    if (others.length > 0 && tryStep(world, { name: 'replicate', args: { to: others } })?.makesProgress)
+      yield { step: { name: 'heartbeat', args: { server: newest.id } } };
+    yield { step: { name: 'replicate', args: { to: [] } } };
+  }
   const leader = newest?.status === 'up' && reachesQuorum(world, newest) ? newest : null;
   if (leader === null) {
     const couldWin = (node: SimNode): boolean =>

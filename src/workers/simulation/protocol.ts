@@ -27,6 +27,7 @@ import type {
   TimelineQuery,
   WhatIfSwitch,
 } from '#history/index.ts';
+import type { ExampleId } from '#sim/steps/examples.ts';
 import type { NewStep } from '#history/steps/edit.ts';
 import type { StoryRow } from '#history/steps/story-rows.ts';
 import type { Index, ServerId, Term } from '#raft/core/types.ts';
@@ -143,6 +144,7 @@ export interface PlayAndEditApi {
   takeRandomStep(params: WithViewport & Pick<NewStep, 'minId'> & { readonly animates?: boolean }): StepFrame;
   /** Takes the step that Next names. The worker chooses it, so that quick presses don't take the same one twice. */
   takeNextStep(params: WithViewport & Pick<NewStep, 'minId'> & { readonly animates?: boolean }): StepFrame;
+  addExample(params: WithViewport & Pick<NewStep, 'minId'> & { readonly example: ExampleId }): Frame;
   deleteStep(params: WithViewport & { readonly id: number; readonly includesLaterSteps: boolean }): Frame;
   /** `events` is the end of any row of that live part. */
   deleteLivePart(params: WithViewport & { readonly events: number }): Frame;
@@ -322,8 +324,8 @@ export type SeekTarget =
   | { readonly kind: 'start' | 'end' };
 
 export type EventSearchGoal =
-  /** An event that has one of these `EventMark` bits. */
-  | { readonly kind: 'marks'; readonly marks: number }
+  /** An event that has one of these `EventMark` bits. With `skipsRepeats`, it must also add something to the one before it. */
+  | { readonly kind: 'marks'; readonly marks: number; readonly skipsRepeats?: boolean }
   /** The time `giveUpAt` itself, rather than an event. */
   | { readonly kind: 'time' };
 

@@ -14,7 +14,14 @@ import type { SimulationApi, SimulationCall, SimulationErrorKind } from './proto
 const COMMAND_MISSING = 'The code for this action couldn’t be downloaded. Check your connection, and reload the page.';
 
 const ON_DEMAND_CHANGES = ['undo', 'redo', 'findEvent', 'runUntil', 'replayWith', 'addBranch'] as const;
-const STEP_CHANGES = ['takeStep', 'takeRandomStep', 'takeNextStep', 'deleteStep', 'deleteLivePart'] as const;
+const STEP_CHANGES = [
+  'takeStep',
+  'takeRandomStep',
+  'takeNextStep',
+  'addExample',
+  'deleteStep',
+  'deleteLivePart',
+] as const;
 /** Requests that arrive while one of these waits for its code are about the changed run, so they wait too. */
 const CHANGES_THAT_LOAD_CODE: ReadonlySet<string> = new Set(['restoreRun', ...ON_DEMAND_CHANGES, ...STEP_CHANGES]);
 
@@ -68,7 +75,7 @@ export function createSimulationService(wallClock: () => number, historyOptions:
     ...lazyMethods(failFast(importSteps), ['previewSteps'], 'badRequest'),
     ...lazyMethods(
       lazyChunk(importSteps),
-      ['getStepRows', 'getStepView', 'replayStepsFrom', 'clearHiddenMessages'],
+      ['getStepRows', 'getStepView', 'listExamples', 'replayStepsFrom', 'clearHiddenMessages'],
       'badRequest',
     ),
     ...lazyMethods(loadTaskAuthoring, ['getTaskMaterial', 'checkTask', 'reviewTask'], 'badRequest'),

@@ -51,6 +51,51 @@ test('Next names each step, and leads from a new cluster to a leader, whose ball
   expect(screen.queryByRole('group', { name: 'Ballot' })).toBeNull();
 });
 
+test('Next alone commits a write within twelve presses, each of which changes a server or the ballot', async () => {
+  await openSteps();
+  const { actions, useStore } = await import('#ui/store/index.ts');
+  await act(() => actions.startSteps({ seed: 3, servers: 5 }));
+  await settle();
+  const shown = () =>
+    useStore
+      .getState()
+      .stepView!.scenes.at(-1)!
+      .servers.map((each) => [each.role, each.votedFor, each.votes, each.leaderId, each.lastIndex, each.commitIndex]);
+  for (let presses = 0; screen.queryByRole('heading', { name: /x=1 is committed/ }) === null; presses++) {
+    expect(presses).toBeLessThan(12);
+    const [servers, text] = [shown(), picture().textContent];
+    await user.click(next());
+    await settle();
+    expect(shown()).not.toEqual(servers);
+    expect(picture().textContent).not.toBe(text);
+  }
+});
+
+test('an example fills the empty list, Next walks through it, and Undo removes it', async () => {
+  await openSteps();
+  await user.click(button('A split vote'));
+  await settle();
+  const steps = titles();
+  expect(queryButton('A split vote')).toBeNull();
+  expect(button(/^Start 5 servers/)).toHaveFocus();
+  for (const title of steps) await user.click(button(`Next: ${title}`));
+  await settle();
+  expect(screen.getByRole('heading', { name: /Split vote between/ })).toBeVisible();
+  await user.click(button('Undo “Add example”'));
+  await settle();
+  expect(titles()).toEqual([]);
+  expect(button('A split vote')).toBeVisible();
+});
+
+test('N delivers only the first message of a round', async () => {
+  await openSteps();
+  await choose(/^S1, /, /^Elect/);
+  expect(next()).toHaveTextContent('Next: Replicate to all');
+  await press('n');
+  await settle();
+  expect(titles().at(-1)).toMatch(/^Deliver S1’s \w+ to S2/);
+});
+
 test('a cell of the ballot opens its message’s card, and a replaced request is shown being dropped', async () => {
   await openSteps();
   await choose(/^S1, /, /^Time out/);
@@ -60,6 +105,8 @@ test('a cell of the ballot opens its message’s card, and a replaced request is
   expect(button(/^Votes for S1: Vote granted from S2 to S1/)).toHaveTextContent('vote sent');
   expect(ballot()).not.toHaveTextContent('2 of 5');
   expect(picture()).not.toHaveTextContent('Simulator');
+  // Only a request with a higher term could still change S1.
+  await choose(/^S3, /, /^Time out/);
   await choose(/^RequestVote from S1 to S3/, /^Deliver/);
   expect(picture()).toHaveTextContent(/Simulator ?drops ?S3’s ?RequestVote/);
   await user.hover(button(/^RequestVote from S3 to S4/));

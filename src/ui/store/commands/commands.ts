@@ -78,15 +78,7 @@ export function createCommands({
   /** Resolves like `command`. The step 'random' is one of the events that can happen, and 'next' is that of Next. */
   async function takeStep(step: UnparsedStep | 'random' | 'next', joinsPrevious = false): Promise<string> {
     const { scenario, serverCount, reducedMotion } = getState();
-    // The caption, the panel or the `show:` line of a deleted step must not pass to a new one.
-    const annotations = [
-      ...(scenario?.otherCaptions ?? []),
-      ...(scenario?.panels?.marks ?? []),
-      ...(scenario?.figureContent?.marks ?? []),
-    ];
-    const lastSetupId = Math.max(0, ...setupStepIdsOf(scenario?.figureContent));
-    const minId = annotations.reduce((id, { stepId }) => Math.max(id, stepId), lastSetupId) + 1;
-    const params = { minId, animates: !reducedMotion, view: view.getViewport(serverCount) };
+    const params = { minId: minStepId(scenario), animates: !reducedMotion, view: view.getViewport(serverCount) };
     const { kind } = getState().selection;
     const keepsSelection =
       kind === 'none' || (kind === 'server' && (getState().isPanelOverSteps || getState().presenting));
@@ -137,6 +129,17 @@ export function createCommands({
     changeSetting: async (setting: SettingId, value: number): Promise<string> =>
       getState().network.settings[setting] === value ? '' : command('changeSetting', { setting, value }),
   };
+}
+
+/** The caption, the panel or the `show:` line of a deleted step must not pass to a new one. */
+export function minStepId(scenario: RunState['scenario']): number {
+  const annotations = [
+    ...(scenario?.otherCaptions ?? []),
+    ...(scenario?.panels?.marks ?? []),
+    ...(scenario?.figureContent?.marks ?? []),
+  ];
+  const lastSetupId = Math.max(0, ...setupStepIdsOf(scenario?.figureContent));
+  return annotations.reduce((id, { stepId }) => Math.max(id, stepId), lastSetupId) + 1;
 }
 
 const describeRejection = (rejection: CommandRejection): Promise<string> =>

@@ -2,9 +2,11 @@
 import type { StoryStep } from '#formats/scenario/types.ts';
 import { defaultRun } from '#sim/index.ts';
 import type { UnparsedStep } from '#sim/steps/definitions.ts';
+import type { ExampleId } from '#sim/steps/examples.ts';
 import type { PlayOrEditRequest } from '#workers/simulation/protocol.ts';
 import type { StepFrame, StepPreview, StepRowChange, StepView } from '#workers/simulation/steps/types.ts';
 import { loadWhenAvailable } from '#ui/kit/downloads/missing-parts.ts';
+import { minStepId } from '../commands/commands.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { UnsavedRuns } from '../lifecycle/unsaved-runs.ts';
@@ -232,6 +234,10 @@ export function createSteps({
       const problem = await queueStartChange({}, liveNotesOf(getState()));
       if (problem !== '') notices.show('info', problem, 'step');
     },
+    fetchExamples: async (): Promise<readonly ExampleId[]> =>
+      (await session.request({ type: 'listExamples' }))?.value ?? [],
+    addExample: (example: ExampleId): Promise<void> =>
+      edit({ type: 'addExample', example, minId: minStepId(getState().scenario) }),
     deleteStep: (id: number, includesLaterSteps: boolean): Promise<void> =>
       edit({ type: 'deleteStep', id, includesLaterSteps }),
     /** Deletes everything between the two steps around the row that ends after `events` events. */

@@ -4,6 +4,7 @@ import { type History, type Moment, worldAt } from '#history/index.ts';
 import { forkHistory } from '#history/record/fork.ts';
 import { listActions } from '#history/steps/actions.ts';
 import {
+  addExample,
   deleteLivePart,
   deleteStep,
   type EditResult,
@@ -15,12 +16,13 @@ import {
 } from '#history/steps/edit.ts';
 import { previewElection } from '#history/steps/election-preview.ts';
 import { fingerprintOf } from '#history/steps/fingerprint.ts';
+import { nextStepIn, takeNextStep } from '#history/steps/next-step.ts';
 import { listStepRows, type StepRow } from '#history/steps/rows.ts';
-import { type NextStep, nextStep } from '#sim/steps/next-step.ts';
 import { randomChoice } from '#sim/steps/random-choice.ts';
 import { parseRun } from '#sim/run-parser.ts';
 import type { StepCommand, World } from '#sim/state/world.ts';
 import { parseStep, type UnparsedStep } from '#sim/steps/definitions.ts';
+import { EXAMPLE_IDS, exampleSteps } from '#sim/steps/examples.ts';
 import { expandStep } from '#sim/steps/expand.ts';
 import { addressOf } from '#sim/steps/messages.ts';
 import { isRecord, type ParseResult } from '#sim/util/validation.ts';
@@ -42,9 +44,6 @@ import { type MethodContext, moveMethod, requireSession, SimulationError } from 
 
 const NO_SUCH_MESSAGE = 'Only a message that is on its way from one server to another can be part of a step.';
 const NO_EVENT_POSSIBLE = 'No event can happen. Restart a server first.';
-const NO_NEXT_STEP = 'Next has no step that would change anything. Select a server to act on it.';
-
-const nextStepIn = (history: History): NextStep | null => nextStep(worldAt(history, insertionPoint(history)));
 
 export function createStepMethods(context: MethodContext) {
   const history = (): History => currentHistory(requireSession(context));
@@ -73,12 +72,11 @@ export function createStepMethods(context: MethodContext) {
       }),
     ),
     takeNextStep: withResult(
-      moveMethod(context, (session, { minId }) => {
-        const next = nextStepIn(currentHistory(session));
-        return next === null
-          ? sessionChangeFailure('badRequest', NO_NEXT_STEP)
-          : edit(session, () => takeStepOrCommand(session, { step: next.step, minId }));
-      }),
+      moveMethod(context, (session, { minId }) => edit(session, () => takeNextStep(session.branches, minId))),
+    ),
+    listExamples: () => EXAMPLE_IDS.filter((example) => exampleSteps(history().world, example) !== null),
+    addExample: moveMethod(context, (session, { example, minId }) =>
+      edit(session, () => addExample(session.branches, example, minId)),
     ),
     deleteStep: moveMethod(context, (session, { id, includesLaterSteps }) =>
       edit(session, () => deleteStep(session.branches, id, includesLaterSteps)),

@@ -10,6 +10,7 @@ import type { StepFingerprint } from '#history/steps/fingerprint.ts';
 import type { StepRow } from '#history/steps/rows.ts';
 import type { Run } from '#sim/state/types.ts';
 import type { UnparsedStep } from '#sim/steps/definitions.ts';
+import type { ExampleId } from '#sim/steps/examples.ts';
 import type { NextStep } from '#sim/steps/next-step.ts';
 import type { Frame } from '#frame/types.ts';
 import type { SceneMessage } from '#scene/messages.ts';
@@ -21,6 +22,8 @@ export interface StepsApi {
   getStepRows(params: { readonly knownVersion: number }): StepRowChange;
   /** `since` is the number of events that the page showed last. With `preview`, the view shows that step's result. */
   getStepView(params: { readonly since: number; readonly preview?: UnparsedStep | undefined }): StepView;
+  /** The examples that work from the present. */
+  listExamples(params: object): readonly ExampleId[];
   /** Says what each of these steps would do if the user took it now. */
   previewSteps(params: { readonly steps: readonly UnparsedStep[] }): readonly StepPreview[];
   /** Delivers the replies that `focus` hides if they change nothing, and drops its other hidden messages. */
@@ -63,7 +66,7 @@ export interface StepScenes {
   readonly events: number;
   /** Messages travel in each scene but the last, which is the present. */
   readonly scenes: readonly Scene[];
-  /** The message that the current step has delivered or dropped, and the one that its reply has replaced. */
+  /** The message that the current step has delivered or dropped, and the one that its reply has replaced, if that mattered. */
   readonly endedMessages: readonly SceneMessage[];
 }
 

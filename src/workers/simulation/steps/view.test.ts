@@ -141,7 +141,7 @@ test('a client is in the scene with its oldest request until it has all its resu
 
 const presentView = () => client.value({ type: 'getStepView', since: Infinity });
 
-test('the view has the message that a step has delivered, and a request that its reply has replaced', async () => {
+test('the view has the message that a step has delivered, and a request that its reply has replaced, if that mattered', async () => {
   const ended = async () =>
     (await presentView()).endedMessages.map(({ from, to, status, isReplaced }) => [from, to, status, isReplaced]);
   await take(timeout(1), timeout(3));
@@ -149,6 +149,8 @@ test('the view has the message that a step has delivered, and a request that its
   await take(message('deliver', 1, 2));
   expect(await ended()).toEqual([[1, 2, 'delivered', undefined]]);
   await take(message('deliver', 1, 3));
+  expect(await ended()).toEqual([[1, 3, 'delivered', undefined]]);
+  await take(timeout(1), timeout(3), timeout(3), message('deliver', 1, 3));
   expect(await ended()).toEqual([
     [1, 3, 'delivered', undefined],
     [3, 1, 'lost', true],

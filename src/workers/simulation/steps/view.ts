@@ -1,9 +1,10 @@
 /** Builds the scenes of Step by step: the messages of the last step on their way, and then the present. */
 import { isBetweenServers } from '#figures/recap/section.ts';
 import type { Focus } from '#formats/focus.ts';
-import { currentMoment, type History, momentAfter, seek } from '#history/index.ts';
+import { currentMoment, type History, momentAfter, seek, worldAt } from '#history/index.ts';
 import { forkHistory } from '#history/record/fork.ts';
 import { listActions } from '#history/steps/actions.ts';
+import { createIdleDropTest } from '#history/steps/idle-drops.ts';
 import { eventsBetween } from '#history/steps/rows.ts';
 import { oldestUnanswered } from '#sim/clients/client.ts';
 import { clientStatusOf, type Envelope, type SimEvent, type World } from '#sim/index.ts';
@@ -79,9 +80,12 @@ function endedMessagesIn(history: History, stepEvents: readonly SimEvent[]): rea
     ({ envelope, lossReason }) =>
       lossReason === 'dropped' && envelope!.from === to && envelope!.to === from && envelope!.sendEventId < main.id,
   );
+  const isIdleDrop = createIdleDropTest(() => worldAt(history, momentAfter(history, main.id)));
   return [
     toEndedMessage(history, main),
-    ...replaced.map((event) => ({ ...toEndedMessage(history, event), isReplaced: true as const })),
+    ...replaced
+      .filter((event) => !isIdleDrop(event))
+      .map((event) => ({ ...toEndedMessage(history, event), isReplaced: true as const })),
   ];
 }
 

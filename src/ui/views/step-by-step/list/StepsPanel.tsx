@@ -6,6 +6,7 @@ import { selectHasStoryToRead, selectShowsIntroduction } from '#ui/hooks/use-sce
 import { useLayout } from '#ui/hooks/use-screen.ts';
 import { Button, IconButton, icons, recoverFocus } from '#ui/kit/controls/index.ts';
 import { actions, hasDivergedFromScenario, useStore } from '#ui/store/index.ts';
+import { Examples } from './Examples.tsx';
 import { moveThroughSteps, selectHasLaterSteps } from './items.ts';
 import { StartRow } from './StartRow.tsx';
 import { StepList, TypedStepAnnouncement } from './StepList.tsx';
@@ -33,6 +34,7 @@ export function StepsPanel({ textTab, onHide }: Props): ReactNode {
   const hasLaterSteps = useStore(selectHasLaterSteps) && !showsText;
   const isPhone = useLayout() === 'phone';
   const hasSteps = useStore(({ stepRows }) => stepRows.some(({ id, isSkipped }) => id !== null && !isSkipped));
+  const isEmpty = useStore(({ run, scenario }) => run?.commands.length === 0 && !scenario?.story.length);
   return (
     <aside className={styles.panel} aria-label={listText.title}>
       <div className={styles.header} data-text={showsText || undefined}>
@@ -68,6 +70,7 @@ export function StepsPanel({ textTab, onHide }: Props): ReactNode {
               <StartRow />
             </StepList>
           </RedrawnWithNames>
+          {isEmpty && !isTask && <Examples />}
           {hasSteps && !isTask && (
             <Button className={styles.makeTask} onClick={() => actions.setPage('assignments', 'task')}>
               <icons.CheckCircle />

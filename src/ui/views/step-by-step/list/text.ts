@@ -24,6 +24,12 @@ export const storyText = {
 
 export const listText = {
   title: 'Steps',
+  examplesLabel: 'Start from an example',
+  examples: {
+    splitVote: 'A split vote',
+    outdatedLog: 'A candidate with an out-of-date log',
+    lostWrite: 'A deposed leader loses a write',
+  },
   makeTask: 'Make it a task',
   showText: 'Show text',
   showList: 'Show list',

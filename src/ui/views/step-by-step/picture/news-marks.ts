@@ -6,9 +6,9 @@ export function selectEventServers(state: NewsState): readonly number[] {
   const news = selectRecentNews(state);
   if (news === null)
     return state.news.yieldsToSplit ? (state.splitVote?.candidates.map(({ server }) => server) ?? []) : [];
-  const { row, defeat, catchUps, others = [] } = news;
+  const { row, defeat, catchUps, announcement, others = [] } = news;
   return [
-    ...(catchUps?.map(({ follower }) => follower) ?? [defeat?.candidate ?? row.server]),
+    ...(catchUps?.map(({ follower }) => follower) ?? announcement?.followers ?? [defeat?.candidate ?? row.server]),
     ...others.map((other) => other.row.server),
   ];
 }

@@ -17,7 +17,7 @@ export const stepsText = {
 
   next: {
     name: 'Next',
-    nextRow: 'The next row of the list',
+    untitled: (step: number) => `Step ${step}`,
     insertion: (step: number) => `A new step is inserted ${step === 0 ? 'at the start' : `after step ${step}`}.`,
     waiting: (count: number) =>
       count === 1

@@ -12,10 +12,10 @@ import styles from './NextControls.module.css';
 const text = stepsText.next;
 
 /** The next row's title could answer an open question. */
-function selectTitle(state: State): string {
+function selectTitle(state: State, stepNumber: number): string {
   const later = findLaterItem(state);
   if (later === undefined) return selectNewStep(state)?.title ?? '';
-  return (selectStepWithOpenQuestion(state) === null && later.row?.title) || text.nextRow;
+  return (selectStepWithOpenQuestion(state) === null && later.row?.title) || text.untitled(stepNumber + 1);
 }
 
 function selectNote(state: State, stepNumber: number): string {
@@ -30,7 +30,7 @@ function selectNote(state: State, stepNumber: number): string {
 export function NextControls(): ReactNode {
   const { currentIndex } = useStepItems();
   const isTask = useStore(selectIsTask);
-  const title = useStore(selectTitle);
+  const title = useStore((state) => selectTitle(state, currentIndex + 1));
   const note = useStore((state) => selectNote(state, currentIndex + 1));
   return (
     <div className={styles.controls}>

@@ -21,8 +21,11 @@ export function outlineMessage({ state, enterMode }: ActionContext, direction: 1
 export function deliverSelectedOrNext({ state, enterMode, command }: ActionContext): void {
   const ids = waitingIdsOf(state);
   const { selection } = state;
+  const next = selectNewStep(state);
   const message =
-    selection.kind === 'message' && ids.includes(selection.message) ? selection.message : selectNewStep(state)?.message;
+    selection.kind === 'message' && ids.includes(selection.message)
+      ? selection.message
+      : (next?.message ?? next?.firstOfRound);
   if (message !== undefined) command('deliver', { message });
   else enterMode({ kind: 'status', text: ids.length === 0 ? stepsText.next.noMessage : stepsText.next.selectFirst });
 }
