@@ -101,7 +101,11 @@ export function createRunUntilSearch({ store, notices, player }: Dependencies) {
     if (isAtPlaybackLimit(getState())) return player.whyCannotAdvance();
     return endsOnManualClock(getState().run) ? storeText.manualClockIdle : notFoundText;
   }
-  const keyEventGoal = (): EventSearchGoal => ({ kind: 'marks', marks: marksOf(getState().keyEventKinds) });
+  const keyEventGoal = (): EventSearchGoal => ({
+    kind: 'marks',
+    marks: marksOf(getState().keyEventKinds),
+    skipsRepeats: getState().presenting,
+  });
 
   /** A presentation skips the key events of the current instant, because going back to one may change nothing on screen. */
   async function findPreviousKeyEvent(): Promise<boolean | null> {

@@ -6,8 +6,9 @@ import { playRandomSteps } from '#history/testing/random-steps.ts';
 import { listStepRows } from '#history/steps/rows.ts';
 import { type Heading, headingOf } from '#narration/news/heading.ts';
 import { headlineOf } from '#narration/state/headline.ts';
-import { KEY_EVENT_MARKS, type SimEvent } from '#sim/index.ts';
+import { EventMark, KEY_EVENT_MARKS, type SimEvent } from '#sim/index.ts';
 import { MS } from '#sim/util/time.ts';
+import { grantingVotersIn } from '#raft/core/votes.ts';
 import { findEvent } from '#workers/simulation/session/event-search.ts';
 import { advanceSession, seekSession } from '#workers/simulation/session/playback.ts';
 import { buildSessionFrame, createSession, currentHistory } from '#workers/simulation/session/session.ts';
@@ -22,7 +23,7 @@ import {
   requiredMentions,
   requiredStepMentions,
 } from '#ui/testing/heading-oracle.ts';
-import { LIVE_RUNS, replay, type Subject, subjectOf } from '#ui/testing/told-runs.ts';
+import { faultyRun, LIVE_RUNS, replay, type Subject, subjectOf } from '#ui/testing/told-runs.ts';
 import { stepHeading } from '../step-by-step/picture/step-heading.ts';
 
 const NEVER = (): boolean => false;
@@ -171,3 +172,35 @@ describe('the heading', { tags: ['slow'] }, () => {
     expect(patterns.filter((pattern) => !seenTexts.some((text) => pattern.test(text)))).toEqual([]);
   });
 });
+
+test.each([3, 4])(
+  'a presentation skips only the key events that repeat a heading, with seed %i',
+  { tags: ['slow'] },
+  (seed) => {
+    const subject = faultyRun(seed, 5, { preVote: seed === 4 });
+    const page = openPage(subject, { events: 0, now: 0 }, subject.end);
+    function stopsFrom(start: 'start' | 'end', skipsRepeats: boolean) {
+      const goal = { kind: 'marks', marks: KEY_EVENT_MARKS, skipsRepeats } as const;
+      const stops: { events: number; screen: string; isAction: boolean }[] = [];
+      seekSession(page.session, { kind: start });
+      for (;;) {
+        const result = findEvent(page.session, goal, start === 'end', {
+          giveUpAt: subject.end.now,
+          isOutOfTime: NEVER,
+        });
+        const { events, nodes } = page.history.world;
+        if (!('search' in result && result.search.found) || events >= subject.end.events) return stops;
+        const servers = nodes.map(({ server: { persistent, volatile } }) => [
+          [volatile.role.name, 'votes' in volatile.role && grantingVotersIn(volatile.role.votes)],
+          [persistent.currentTerm, persistent.votedFor, persistent.log.length],
+        ]);
+        const screen = `${page.heading().text.replace(/^S\d advances/, 'A follower advances')} ${servers.join(' ')}`;
+        stops.push({ events, screen, isAction: (page.view().news.latest!.row.marks & EventMark.userAction) !== 0 });
+      }
+    }
+    const [all, presented] = [stopsFrom('start', false), stopsFrom('start', true)];
+    expect(presented).toEqual(all.filter(({ screen, isAction }, i) => isAction || screen !== all[i - 1]?.screen));
+    expect(presented.length).toBeLessThan(all.length);
+    expect(stopsFrom('end', true)).toEqual(presented.toReversed());
+  },
+);

@@ -18,6 +18,7 @@ import {
   bumpHistoryVersion,
 } from './session.ts';
 import { currentLinearizability } from './linearizability-verdict.ts';
+import { repeatsStop } from './repeated-stops.ts';
 import { createStopTest, findUnmarkedStopBefore, hasUnmarkedStops, skipQuietTime } from './unmarked-stops.ts';
 
 export interface EventSearchLimits {
@@ -96,7 +97,14 @@ export function findEvent(
   isBackward: boolean,
   limits: EventSearchLimits,
 ): SessionChangeResult {
-  return isBackward ? findBefore(session, goal) : findAfter(session, goal, limits);
+  const history = currentHistory(session);
+  do {
+    const result = isBackward ? findBefore(session, goal) : findAfter(session, goal, limits);
+    const maySkip = goal.kind === 'marks' && goal.skipsRepeats && 'search' in result && result.search.found;
+    const previous = maySkip ? findPreviousStop(history, goal.marks) : null;
+    if (previous === null || !repeatsStop(history, previous)) return result;
+  } while (!limits.isOutOfTime());
+  return { eventFilter: 'key', search: { found: false, isFinished: false } };
 }
 
 /** A switch between the clocks is no event of Raft, and changes nothing on the screen. */
