@@ -79,6 +79,10 @@ export interface Scene {
   readonly eventServers?: readonly number[];
   /** The entries that followers have just stored, if the heading is about them. */
   readonly newEntries?: readonly { readonly server: number; readonly firstIndex: number; readonly lastIndex: number }[];
+  /** The ends of the two logs that a voter has just compared. */
+  readonly comparedLogs?: readonly { readonly server: number; readonly index: Index }[];
+  /** Draws the rings of the election timers. Unlike the focus's field, it doesn't move the servers. */
+  readonly showsTimers?: boolean;
   /** Text next to a server, by its id. */
   readonly serverNotes?: Readonly<Record<number, readonly ServerNote[]>>;
   readonly marks?: readonly SceneMark[];
@@ -111,6 +115,8 @@ export interface ServerNote {
   readonly isBold?: boolean;
   /** Left out if space is short. */
   readonly isOptional?: boolean;
+  /** Left out beside the logs of Step by step, which show the same. */
+  readonly isInLogs?: boolean;
   readonly tone?: 'safe' | 'danger';
 }
 

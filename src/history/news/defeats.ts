@@ -71,7 +71,7 @@ function denialIn({ firedRules }: SimEvent): VoteDenialReason | null {
   return null;
 }
 
-const handlesMessage = ({ envelope, lossReason, marks, after }: SimEvent): boolean =>
+export const handlesMessage = ({ envelope, lossReason, marks, after }: SimEvent): boolean =>
   envelope !== null && after !== null && lossReason === null && (marks & EventMark.queuedWhilePaused) === 0;
 
 /** Returns null if the candidate has moved on, or if it might count votes in another way than Raft does. */

@@ -17,6 +17,7 @@ import { isStepDown } from '../steps/news.ts';
 import { regroupingBy } from '../steps/regrouping.ts';
 import { stateLostIn } from '../steps/restart.ts';
 import { defeatDecidedBy, deniesForLog } from './defeats.ts';
+import { messageFactsOf } from './event-message.ts';
 import { rejectedRepairIn } from './repairs.ts';
 import { appendsUserWrite, stuckWriteIn } from './stuck-writes.ts';
 import { type CommittedSpan, type EntrySpan, type EventNews, type NamedEntry, outranks } from './types.ts';
@@ -47,7 +48,11 @@ const HEALING_COMMANDS: readonly CommandName[] = [
 const cache = new WeakMap<SimEvent, EventNews>();
 
 export function newsOfEvent(history: History, event: SimEvent): EventNews {
-  const news = cache.get(event) ?? rank(history, event);
+  const news = cache.get(event) ?? {
+    ...rank(history, event),
+    ...messageFactsOf(event),
+    ...(event.timerRace && { race: event.timerRace }),
+  };
   cache.set(event, news);
   return news;
 }

@@ -3,7 +3,7 @@ import type { Index, ServerId, Term } from '#raft/core/types.ts';
 import type { VoteDenialReason } from '#raft/elections/reports.ts';
 import type { QuorumStatus } from '#sim/analysis/quorum-status.ts';
 import type { IsolationReason } from '#sim/analysis/reachability.ts';
-import type { Micros } from '#sim/state/types.ts';
+import type { MessageSummary, Micros, TimerRace } from '#sim/state/types.ts';
 import type { EventOutcomeOf } from '../describe/outcome.ts';
 import type { EventRow } from '../describe/types.ts';
 import type { Regrouping } from '../steps/regrouping.ts';
@@ -109,10 +109,28 @@ export interface CommittedSpan extends EntrySpan {
   readonly firstCountedIndex: Index;
 }
 
+/** The message that an event has delivered or lost. */
+export interface EventMessage extends MessageSummary {
+  readonly term: Term;
+  readonly isLost: boolean;
+}
+
+/** A log's last entry. Both numbers are 0 for an empty log. */
+export interface LogEnd {
+  readonly server: ServerId;
+  readonly index: Index;
+  readonly term: Term;
+}
+
 export interface EventNews {
   readonly kind: NewsKind;
   /** The event, with its id, time, server and message. */
   readonly row: EventRow;
+  readonly message?: EventMessage;
+  /** For a vote that is denied to an out-of-date log, the candidate's log and the voter's. */
+  readonly comparedLogs?: readonly LogEnd[];
+  /** For an election timeout, whether this timer ended first, and whether timeouts are random. */
+  readonly race?: TimerRace;
   /** For a deletion or a catch-up, the leader whose message caused it. */
   readonly sender?: ServerId;
   /** For a step-down, the term that the server led. */

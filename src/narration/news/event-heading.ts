@@ -223,7 +223,16 @@ function repairHeading(row: EventRow, repair: RepairRequest): EventHeading {
   };
 }
 
-function timeoutHeading({ row, rivals = [] }: EventNews): Partial<EventHeading> {
+/** Whether a timeout is explained by its timer. A rival that has crashed since had timed out earlier. */
+export const hasWonRace = ({ race, rivals = [] }: EventNews): boolean => race?.isFirst === true && rivals.length === 0;
+
+/** A clause about a timeout that `hasWonRace`. */
+export const raceText = ({ row, race }: EventNews): string =>
+  `${race!.isRandom ? 'Timeouts are random, and ' : ''}S${row.server}’s timer ended first`;
+
+function timeoutHeading(news: EventNews): Partial<EventHeading> {
+  const { row, rivals = [] } = news;
+  const race = hasWonRace(news) ? raceText(news) : '';
   const name = `S${row.server}`;
   const election = find(row, 'startsElection');
   if (!election) {
@@ -231,7 +240,9 @@ function timeoutHeading({ row, rivals = [] }: EventNews): Partial<EventHeading> 
     if (!preVote) return {};
     return {
       text: `${name} times out and starts a pre-vote`,
-      why: `Before it raises its term, it asks whether it could win term ${preVote.term}.`,
+      why: race
+        ? `${race}. It asks whether it could win term ${preVote.term}.`
+        : `Before it raises its term, it asks whether it could win term ${preVote.term}.`,
     };
   }
   const { term, isRepeat, timeoutNowSender, followsPreVote } = election;
@@ -239,7 +250,16 @@ function timeoutHeading({ row, rivals = [] }: EventNews): Partial<EventHeading> 
   if (timeoutNowSender)
     return { text: `${name} starts an election`, why: `S${timeoutNowSender} sent it TimeoutNow, ${request}` };
   if (followsPreVote) return { text: `${name} starts an election`, why: `It has enough pre-votes, ${request}` };
-  if (isRepeat) return { text: `${name} times out and tries again`, why: `It didn’t win term ${term - 1}, ${request}` };
+  if (isRepeat)
+    return {
+      text: `${name} times out and tries again`,
+      why: `It didn’t win term ${term - 1}${race ? `. ${race}.` : `, ${request}`}`,
+    };
+  if (race)
+    return {
+      text: `${name} times out and starts an election`,
+      why: row.kind === 'command' ? `${race}, ${request}` : `No heartbeat arrived. ${race}.`,
+    };
   if (rivals.length === 0)
     return {
       text: `${name} times out and starts an election`,

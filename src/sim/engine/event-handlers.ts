@@ -13,6 +13,7 @@ import type { DiskWrite, SimNode } from '../state/node.ts';
 import { timerOf } from './timers.ts';
 import { CLIENT, type LossReason, EventMark } from '../state/types.ts';
 import { nodeOf, type World } from '../state/world.ts';
+import { timerRaceOf } from './timer-race.ts';
 
 /** Delivers a message. It is lost if the server is down, and queued if the server is paused. */
 export function deliverMessage(world: World, envelope: Envelope): void {
@@ -64,6 +65,7 @@ export function fireTimer(world: World, node: SimNode, kind: TimerKind): void {
   const timer = timerOf(node, kind);
   setEventServer(world, node);
   currentEvent.timer = kind;
+  if (kind === 'election') currentEvent.timerRace = timerRaceOf(world, node);
   currentEvent.cause = timer.setEventId;
   currentEvent.waitStartedAt = timer.setAt;
   timer.deadline = Infinity;

@@ -31,6 +31,7 @@ export function timerOf(node: SimNode, kind: TimerKind): ServerTimer {
 export function setTimer(world: World, node: SimNode, kind: TimerKind): void {
   const timer = timerOf(node, kind);
   timer.setAt = world.now;
+  timer.isRandom = kind === 'election' && areTimeoutsRandom(world);
   timer.setEventId = world.events; // The number of events so far is the current event's id.
   startTimer(world, node, kind, world.now + simulatedDuration(node, durationOf(world, node, kind)));
 }
@@ -137,6 +138,12 @@ function electionTimeout(world: World, node: SimNode): Micros {
   const timeout = activeRules(ELECTION_TIMER_RULES, world.options).electionTimeout(drawnTimeout, electionTimeoutMin);
   return timerJitter === 0 ? timeout : timeout + jitter(world, node, RandomPurpose.electionJitter, counter);
 }
+
+/** They aren't if their range is a single value, or if the rule that randomizes them is off. Jitter doesn't count. */
+export const areTimeoutsRandom = ({
+  settings: { electionTimeoutMin: min, electionTimeoutMax: max },
+  options,
+}: World): boolean => activeRules(ELECTION_TIMER_RULES, options).electionTimeout(max, min) > min;
 
 function heartbeatInterval(world: World, node: SimNode): Micros {
   const { heartbeatInterval, timerJitter } = world.settings;

@@ -29,6 +29,7 @@ export function createEventDraft(id: number, at: number, firstSentMessageId: num
     previousAtServer: NO_EVENT,
     envelope: null,
     timer: null,
+    timerRace: null,
     command: null,
     rejection: null,
     lossReason: null,

@@ -64,6 +64,8 @@ export interface ServerTimer {
   seq: number;
   setAt: Micros;
   setEventId: EventId;
+  /** Whether its duration is a random election timeout. */
+  isRandom: boolean;
   /** The remaining time while the server is paused; otherwise Infinity. */
   remaining: Micros;
   /**
@@ -137,6 +139,7 @@ function createTimer(): ServerTimer {
     seq: NOT_QUEUED,
     setAt: 0,
     setEventId: NO_EVENT,
+    isRandom: false,
     remaining: Infinity,
     queuedSeq: NOT_QUEUED,
     queuedTime: Infinity,

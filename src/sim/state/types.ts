@@ -96,6 +96,8 @@ export interface SimEvent {
   readonly previousAtServer: EventId;
   readonly envelope: Envelope | null;
   readonly timer: TimerKind | null;
+  /** Set if `timer` is the election timer. */
+  readonly timerRace: TimerRace | null;
   /** `stepTitle` is set if the command only carries out a step, such as a delivery in "Elect S2". */
   readonly command: (RunCommand & { readonly stepTitle?: string }) | null;
   /** Why `command` was rejected; null if it was executed or the event is not a command. */
@@ -229,3 +231,11 @@ export type MessageKind =
   | 'readIndexRejected'
   | 'clientRequest'
   | 'clientAnswer';
+
+/** How an election timer that has expired compares with those of the other running servers. */
+export interface TimerRace {
+  /** Whether it had a rival, was due before all others, and no other server had already timed out. */
+  readonly isFirst: boolean;
+  /** Whether its timeout was random, and new ones still are. */
+  readonly isRandom: boolean;
+}

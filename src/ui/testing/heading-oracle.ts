@@ -2,6 +2,7 @@
  * Judges headings by the servers' states before and after each event. It replays the run by itself, and uses none of the
  * code that describes or ranks events.
  */
+import { hadRandomTimeouts, wasDueFirst } from '#history/testing/timer-oracle.ts';
 import { configurationOf } from '#raft/core/configuration.ts';
 import { entryAt, lastIndex, lastTerm, termAt } from '#raft/core/log.ts';
 import { isMajority } from '#raft/core/quorum.ts';
@@ -234,6 +235,8 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   ],
   [/^S\d+ (?:times out|also becomes)/, (e) => e.timer === 'election'],
   [/(?:asks for votes|votes for itself) in term (\d+)/, (e, [term]) => termOf(e.after) === term],
+  [/S(\d+)’s timer ended first/, (e, [id], _, { run }) => e.server === id && wasDueFirst(run, e)],
+  [/Timeouts are random/, (e, _, __, { run }) => hadRandomTimeouts(run, e)],
   [/It didn’t win term (\d+)/, (e, [term]) => roleOf(e.before) === 'candidate' && termOf(e.before) === term],
   [/^S(\d+) times out and starts a pre-vote/, (e, [id]) => e.server === id && termOf(e.after) === termOf(e.before)],
   [/It has enough pre-votes/, (e) => roleOf(e.before) === 'preCandidate' || e.options.preVote === true],

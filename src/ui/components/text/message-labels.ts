@@ -1,7 +1,8 @@
 /** The labels of messages in the cluster view and the space-time diagram. */
 import { STATE_TEXT } from '#narration/state/state-text.ts';
-import type { MessageKind } from '#sim/state/types.ts';
+import type { MessageKind, MessageSummary } from '#sim/state/types.ts';
 import type { MessageInFlight } from '#ui/store/index.ts';
+import { CLIENT_ENDPOINT } from '#ui/geometry/server-ids.ts';
 
 export const MESSAGE_LABELS = { ...STATE_TEXT.nameParts.message, appendEntriesSuccess: 'Reply: success' };
 
@@ -21,3 +22,10 @@ export function inFlightMessageLabel({
   if (kind === 'clientRequest') return CLIENT_REQUEST_LABELS[requestKind ?? 'write'];
   return isAwaitedByRead ? 'Heartbeat for a read' : MESSAGE_LABELS[kind];
 }
+
+/** Labels a message that has just arrived or been lost. A name by itself could be taken for the reply's, on the same link. */
+export const endedMessageLabel = (
+  name: string,
+  { to, client }: Pick<MessageSummary, 'to' | 'client'>,
+  isLost: boolean,
+): string => (isLost ? `${name} lost` : `${name} to ${to === CLIENT_ENDPOINT ? `C${client}` : `S${to}`}`);

@@ -1,6 +1,7 @@
 import { memo, useMemo } from 'react';
 import type { RoleName } from '#raft/core/types.ts';
-import { type MessageInFlight, NO_MESSAGE, type Selection, type TimelineMessage } from '#ui/store/index.ts';
+import { type MessageInFlight, NO_MESSAGE, type Selection, type TimelineMessage, useStore } from '#ui/store/index.ts';
+import { selectPausedEvent } from '#ui/store/run/event-marks.ts';
 import { NO_CLIENT, NO_SERVER } from '#ui/geometry/server-ids.ts';
 import type { ClusterViewLayout, LinkShape } from './layout/cluster-layout.ts';
 import { Clients, PendingRequestLines } from './network/Clients.tsx';
@@ -59,6 +60,7 @@ export const ClusterLayers = memo(function ClusterLayers(props: ClusterLayersPro
   const { groups, blockedMessages, linkFaults, perspective } = props;
   const groupOutlines = useMemo(() => groupOutlinesOf(groups, clusterLayout), [groups, clusterLayout]);
   const replyCounts = useQuorumReplyCounts(cluster);
+  const event = useStore(selectPausedEvent);
   const { viewpointServer } = perspective;
   const serverLayerProps = { clusterLayout, cluster, roles, perspective };
   return (
@@ -80,6 +82,7 @@ export const ClusterLayers = memo(function ClusterLayers(props: ClusterLayersPro
       <MessagesInFlight
         clusterLayout={clusterLayout}
         messages={messages}
+        event={event}
         selectedMessageId={selection.kind === 'message' ? selection.message : NO_MESSAGE}
         viewpointServer={viewpointServer}
         showsGlyphs={showsGlyphs}
@@ -89,6 +92,7 @@ export const ClusterLayers = memo(function ClusterLayers(props: ClusterLayersPro
             <ServerBackdrops
               {...serverLayerProps}
               selection={selection}
+              eventServer={event && !event.message?.isLost ? event.row.server : NO_SERVER}
               lassoedServers={lassoedServers}
               groupOutlines={groupOutlines}
               animator={animator}

@@ -1,5 +1,6 @@
 import { type CSSProperties, memo } from 'react';
 import { selectHasMembershipChanged } from '#ui/components/quorum/configuration-names.ts';
+import { comparedLogText } from '#ui/components/text/compared-log.ts';
 import type { LogColumns } from '#ui/geometry/logs/columns.ts';
 import { CELL_GAP, type LogEntryData, entryAt, JOINT_ENTRY_NAMES } from '#ui/geometry/logs/cells.ts';
 import { configurationText, configurationKnownTo } from '#narration/index.ts';
@@ -43,6 +44,7 @@ const selectIsOutsideViewpoint = (id: number) => (state: State) => isUnknownInVi
 /** One server's log: its entries, its commitIndex and the entries that it has applied. */
 export const LogRow = memo(function LogRow(props: LogRowProps) {
   const { visible, id, rowNumber, tabStopColumn, drawnFirst, originIndex, layout, rows, leader, deletion } = props;
+  const { comparedIndex } = props;
   const { logWindow, first, last, earlierEntriesColumnCount, snapshotIndexes } = visible;
   const progress = useLogProgress(id, logWindow);
   const { commitIndex, lastApplied, status, isCommitUnsafe, isShown: showsCommitAndApplied } = progress;
@@ -78,7 +80,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         tabIndex={tabIndexFor(0)}
         style={{ left: xOfIndex(first - earlierEntriesColumnCount) }}
       >
-        <RowName {...{ id, progress, snapshotIndex, leader, matchIndex, nextIndex, deletion }} />
+        <RowName {...{ id, progress, snapshotIndex, leader, matchIndex, nextIndex, deletion, comparedIndex }} />
       </span>
       <LogPrefix
         height={rows.cellHeight}
@@ -164,6 +166,17 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
           style={{ left: commitBarX }}
         />
       )}
+      {comparedIndex !== undefined && comparedIndex <= last && (
+        <i
+          className={styles.compared}
+          // A log that is empty, or that ends before the first column, is marked at that column's left edge.
+          style={
+            comparedIndex < first
+              ? { left: xOfIndex(first), width: CELL_GAP }
+              : { left: xOfIndex(comparedIndex), width: cellWidth }
+          }
+        />
+      )}
       {nextIndex > 0 && (
         <IndexPointers
           {...laneProps}
@@ -179,13 +192,22 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   );
 });
 
-interface RowNameProps extends Pick<RowMarks, 'id' | 'leader' | 'deletion'>, LeaderIndexes {
+interface RowNameProps extends Pick<RowMarks, 'id' | 'leader' | 'deletion' | 'comparedIndex'>, LeaderIndexes {
   readonly progress: LogProgress;
   readonly snapshotIndex: number;
 }
 
 /** The row header for screen readers, which summarizes the server's log. */
-function RowName({ id, progress, snapshotIndex, leader, matchIndex, nextIndex, deletion }: RowNameProps) {
+function RowName({
+  id,
+  progress,
+  snapshotIndex,
+  leader,
+  matchIndex,
+  nextIndex,
+  deletion,
+  comparedIndex,
+}: RowNameProps) {
   const incomingSnapshot = useIncomingSnapshot(id);
   const configuration = useStore((state) =>
     selectHasMembershipChanged(state) ? configurationText(configurationKnownTo(state, id).configuration) : '',
@@ -197,6 +219,7 @@ function RowName({ id, progress, snapshotIndex, leader, matchIndex, nextIndex, d
     progress.status !== 'down' && logsText.currentTerm(term),
     nextIndex > 0 && logsText.leaderIndexes(leader, matchIndex, nextIndex),
     deletion && logsText.hasDeleted(deletion),
+    comparedIndex !== undefined && comparedLogText(id, comparedIndex),
     configuration && logsText.usesConfiguration(configuration),
     storedValue && logsText.stateMachineValue(storedValue),
     snapshotIndex > 0 && logsText.inSnapshot(snapshotIndex),

@@ -50,9 +50,10 @@ function layOutTable(
   return { ...columns, sideColumn, availableWidth, rows: { ...rows, showsCommandBelowTerm: columns.isStacked } };
 }
 
-/** Returns the indexes of deleted entries and of labeled pointers. */
+/** Returns the indexes of deleted and compared entries, and of labeled pointers. */
 const markedIndexesOf = (marks: readonly RowMarks[], { servers }: State): readonly number[] =>
-  marks.flatMap(({ id, leader, deletion, hasIndexLabels }) => [
+  marks.flatMap(({ id, leader, deletion, comparedIndex, hasIndexLabels }) => [
+    ...(comparedIndex ? [comparedIndex] : []),
     ...(deletion?.entries.map(({ index }) => index) ?? []),
     // The consistency check compares the entry before nextIndex.
     ...(hasIndexLabels ? [0, -1].map((offset) => (servers[leader]?.nextIndex[id] ?? 0) + offset) : []),

@@ -1,4 +1,4 @@
-/** Decides which rows of the logs show a leader's nextIndex and matchIndex, and which show deleted entries. */
+/** Decides which rows of the logs show a leader's nextIndex and matchIndex, deleted entries, or a compared end. */
 import { useMemo } from 'react';
 import type { Deletion } from '#history/news/types.ts';
 import { fitRowsWithLanes, hasRoomForIndexLabels, type RowLanes } from '#ui/geometry/logs/lanes.ts';
@@ -7,6 +7,7 @@ import { NO_SERVER } from '#ui/geometry/server-ids.ts';
 import { useStableResult } from '#ui/hooks/use-stable-result.ts';
 import { useStoreFields } from '#ui/hooks/use-store-fields.ts';
 import { type State, useStore } from '#ui/store/index.ts';
+import { comparedLogEnds, selectPausedEvent } from '#ui/store/run/event-marks.ts';
 import { selectDeletions } from '#ui/store/run/news.ts';
 import type { VisibleLogs } from './use-visible-logs.ts';
 
@@ -16,6 +17,8 @@ export interface RowMarks extends RowLanes {
   readonly leader: number;
   readonly isLagging: boolean;
   readonly deletion: Deletion | undefined;
+  /** The log's last index, if a voter has just compared it. */
+  readonly comparedIndex: number | undefined;
 }
 
 /** Returns the leader that the user looks at, or `NO_SERVER`. "View as" overrides the selection. */
@@ -36,6 +39,7 @@ export function useRowMarks(
   const { serverCount, laggingFollowers } = useStoreFields('serverCount', 'laggingFollowers');
   const inspectedLeader = useStore(selectInspectedLeader);
   const deletions = useStore(useStableResult(selectDeletions));
+  const logEnds = useStore((state) => comparedLogEnds(selectPausedEvent(state), state));
   const marksLaggingFollowers = useStore(selectMarksLaggingFollowers);
   return useMemo(() => {
     const leader = inspectedLeader || laggingFollowers.leader;
@@ -49,6 +53,7 @@ export function useRowMarks(
         leader: id !== leader && (isLagging || inspectedLeader !== NO_SERVER) ? leader : NO_SERVER,
         isLagging,
         deletion,
+        comparedIndex: logEnds.find(({ server }) => server === id)?.index,
         hasIndexLabels: isLagging,
         hasDeletedEntries: deletion !== undefined,
       };
@@ -61,7 +66,7 @@ export function useRowMarks(
         : row,
     );
     return { marks, rows };
-  }, [height, layOutRows, serverCount, laggingFollowers, deletions, inspectedLeader, marksLaggingFollowers]);
+  }, [height, layOutRows, serverCount, laggingFollowers, deletions, logEnds, inspectedLeader, marksLaggingFollowers]);
 }
 
 /** Returns the logs, with columns for deleted entries that were past the end of every log. */

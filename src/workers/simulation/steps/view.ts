@@ -155,12 +155,12 @@ function withServerNotes(source: Scene): Scene {
     const { id, role, status, commitIndex, pendingWriteCount } = server;
     const hasAdvanced = commitIndex > (source.earlierServers[i]?.commitIndex ?? 0);
     const showsCommitIndex = (role === 'leader' || hasAdvanced) && !source.focus.fields?.includes('commitIndex');
-    const texts = [
-      showsCommitIndex && status !== 'down' && `commitIndex ${commitIndex}`,
-      pendingWriteCount > 0 && 'Writing to disk',
-      isVoterOnlyToItself(server) && 'Not in the newest configuration',
+    const serverNotes = [
+      showsCommitIndex && status !== 'down' && { text: `commitIndex ${commitIndex}`, isInLogs: true },
+      pendingWriteCount > 0 && { text: 'Writing to disk' },
+      isVoterOnlyToItself(server) && { text: 'Not in the newest configuration' },
     ];
-    return [id, texts.flatMap((text) => (text ? { text } : []))] as const;
+    return [id, serverNotes.filter((note) => note !== false)] as const;
   });
   const servers = source.servers.map((server) => {
     const { nonVoterStatus: _, ...voter } = server;

@@ -89,7 +89,7 @@ interface ServerProps {
 }
 
 /** The radius of a timer's ring, in server radii. The other roles' symbols are wider than a follower's circle. */
-const TIMER_RADII = { follower: 1.22, otherRoles: 1.42 };
+const TIMER_RADII = { follower: 1.22, otherRoles: 1.42, onButton: 1.24 };
 /** The server's button covers all of this disc but a thick ring. */
 const EVENT_RADII = 1.58;
 
@@ -98,22 +98,25 @@ function Server({ scene, server, drawing: { layout, homePositions }, isRaised }:
   const position = homePositions[server.id - 1]!;
   const place = layout.positions[server.id - 1]!;
   const isInFocus = isServerInFocus(focus, server.id);
-  const showsTimers = usePlayedClip()?.clip.showsTimers || focus.fields?.includes('electionTimer');
+  const showsTimers = usePlayedClip()?.clip.showsTimers || scene.showsTimers || focus.fields?.includes('electionTimer');
   const timer = isInFocus && showsTimers ? activity[server.id - 1]!.electionTimer : null;
-  const timerRadius = TIMER_RADII[server.role === 'follower' ? 'follower' : 'otherRoles'] * layout.radius;
+  const timerRadius =
+    TIMER_RADII[isRaised ? 'onButton' : server.role === 'follower' ? 'follower' : 'otherRoles'] * layout.radius;
+  const timerRing = timer && <TimerRing {...position} radius={timerRadius} scene={scene} server={server} />;
   const symbol = (
     <Dimmed when={!isInFocus}>
       {scene.eventServers?.includes(server.id) && (
         <circle className={styles.event} cx={position.x} cy={position.y} r={EVENT_RADII * layout.radius} />
       )}
       <ViolationRing scene={scene} server={server.id} {...position} radius={(isRaised ? 1.62 : 1.5) * layout.radius} />
-      {timer && <TimerRing {...position} radius={timerRadius} scene={scene} server={server} />}
+      {!isRaised && timerRing}
       <PictureServer
         server={server}
         {...position}
         radius={layout.radius}
         hidesTerm={!layout.hasRoomForTerms}
         isRaised={isRaised}
+        underlay={isRaised && timerRing}
         description={serverNotes?.[server.id]?.map(({ text }) => text).join('. ')}
       />
     </Dimmed>

@@ -17,6 +17,7 @@ import {
 import { MARK_SIZE } from '../geometry/cluster/marks.ts';
 import { pointOnRoute, pointsAlong, type Route, routeUpTo } from '../geometry/cluster/routes.ts';
 import { boxAround, boxCenter, distanceToBox, type Point, pointBetween } from '#ui/geometry/plane.ts';
+import { endedMessageLabel } from '../../text/message-labels.ts';
 import { isServerInFocus } from '../parts/focus.ts';
 import { endpointNames, MESSAGE_STATUS_LABELS, messageLines, messageName } from '../parts/message-text.ts';
 import { toneOfMessage } from '../parts/tones.ts';
@@ -311,8 +312,7 @@ function endedRequest({ message, route, traveledFraction }: DrawnMessage): Label
   const term = colorTermOfMessage(message.kind, message.term);
   const name = messageName(message);
   if (!message.isReplaced) {
-    // The reply waits on the same link, so a name by itself could be taken for the reply's.
-    const text = message.status === 'lost' ? `${name} lost` : `${name} to ${endpointNames(message)[1]}`;
+    const text = endedMessageLabel(name, message, message.status === 'lost');
     const lines = [{ text, isBold: true, tone: 'term', isOptional: true }] as const;
     return { subject: { kind: 'routes', routes: [route] }, lines, term };
   }

@@ -1,4 +1,4 @@
-import { useContext } from 'react';
+import { type ReactNode, useContext } from 'react';
 import type { ServerState } from '#frame/types.ts';
 import { SERVER_DISC_RADII, serverBox, TERM_BULLET_RADIUS, termBulletOffset } from '../geometry/server.ts';
 import { MIN_TEXT_SIZE } from '../geometry/text.ts';
@@ -18,6 +18,8 @@ interface PictureServerProps {
   /** Draws the server on a round button, if it can be selected. */
   readonly isRaised?: boolean;
   readonly description?: string | undefined;
+  /** Drawn on the button, below the symbol. */
+  readonly underlay?: ReactNode;
 }
 
 /** Elsewhere, the bullets of higher terms have extra rings (rims) around them. */
@@ -46,6 +48,7 @@ export function PictureServer(props: PictureServerProps) {
         ? { isRaised, box: boxAround({ x, y }, { width: discSize, height: discSize }), cornerRadius: discSize / 2 }
         : { box: insetBox(serverBox({ x, y }, radius), -1) })}
     >
+      {props.underlay}
       <g
         transform={`translate(${x} ${y})`}
         aria-hidden="true"

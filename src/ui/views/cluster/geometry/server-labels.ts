@@ -160,6 +160,12 @@ export function withVoteSlots(slots: readonly LabelSlot[], input: LabelPlacement
   return voteSlots;
 }
 
+/** Returns the area that a slot for votes may fill. "voted for S1" is wider than the smallest slot. */
+export function voteBoxOf({ left, right, top, bottom }: LabelSlot, fontScale: number): Box {
+  const overflow = Math.max(0, SLOT_WIDTHS.at(-1)! * fontScale - (right - left));
+  return { left: left - overflow, right: right + overflow, top, bottom };
+}
+
 /** Returns the line of a slot that is closest to the slot's server. */
 export function labelLineClosestToServer({ left, right, top, bottom, side, lineCount }: LabelSlot): Box {
   const height = (bottom - top) / lineCount;

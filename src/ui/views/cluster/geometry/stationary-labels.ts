@@ -1,5 +1,6 @@
 /** Places the labels of messages that aren't moving. Each goes in a free position by its glyph (icon), or is omitted. */
 import {
+  boxAround,
   boxContains,
   boxesOverlap,
   distanceToBox,
@@ -19,8 +20,10 @@ export interface StationaryMessage {
   /** The glyph's distance along its route, in pixels. */
   readonly routeDistance: number;
   readonly labelWidth: number;
+  /** The label of a message that isn't faded may cover the line of one that is. */
+  readonly isFaded?: boolean;
 }
-interface Obstacles {
+export interface Obstacles {
   readonly serverPositions: readonly Point[];
   /** The distance to keep from a server's center. */
   readonly serverClearanceRadius: number;
@@ -32,32 +35,35 @@ const MAX_LABELS = 6;
 /** Half the size of a glyph, including its border. */
 const GLYPH_HALF_SIZE = 15;
 
+export const glyphBox = ({ route, routeDistance }: StationaryMessage): Box =>
+  boxAround(pointOnRoute(route, routeDistance), { width: 2 * GLYPH_HALF_SIZE, height: 2 * GLYPH_HALF_SIZE });
+
+export const isFreeForLabel = (box: Box, obstacles: Obstacles): boolean =>
+  boxContains(obstacles.frame, box) &&
+  !obstacles.occupiedBoxes.some((other) => boxesOverlap(box, other)) &&
+  obstacles.serverPositions.every((position) => distanceToBox(position, box) >= obstacles.serverClearanceRadius);
+
+/** The labels also avoid the messages' lines and `otherRoutes`. */
 export function placeStationaryLabels(
   messages: readonly StationaryMessage[],
   obstacles: Obstacles,
+  otherRoutes: readonly MessageRoute[] = [],
 ): ReadonlyMap<number, MessageLabelPlacement> {
-  const { serverPositions, serverClearanceRadius } = obstacles;
   const glyphCenters = messages.map(({ route, routeDistance }) => pointOnRoute(route, routeDistance));
-  const glyphs = glyphCenters.map(({ x, y }) => ({
-    left: x - GLYPH_HALF_SIZE,
-    right: x + GLYPH_HALF_SIZE,
-    top: y - GLYPH_HALF_SIZE,
-    bottom: y + GLYPH_HALF_SIZE,
-  }));
-  const occupiedBoxes: Box[] = [...obstacles.occupiedBoxes, ...glyphs];
-  const lines = messages.flatMap(({ route }) => routeSegments(route));
-  const isFree = (box: Box) =>
-    boxContains(obstacles.frame, box) &&
-    !occupiedBoxes.some((other) => boxesOverlap(box, other)) &&
-    serverPositions.every((serverPosition) => distanceToBox(serverPosition, box) >= serverClearanceRadius) &&
-    !lines.some(({ a, b }) => segmentIntersectsBox(a, b, box, 1));
+  const occupiedBoxes: Box[] = [...obstacles.occupiedBoxes, ...messages.map(glyphBox)];
+  const linesOf = (some: readonly StationaryMessage[]) =>
+    [...some.map(({ route }) => route), ...otherRoutes].flatMap((route) => routeSegments(route));
+  const [allLines, strongLines] = [linesOf(messages), linesOf(messages.filter(({ isFaded }) => !isFaded))];
+  const isFree = (box: Box, isFaded = false) =>
+    isFreeForLabel(box, { ...obstacles, occupiedBoxes }) &&
+    !(isFaded ? allLines : strongLines).some(({ a, b }) => segmentIntersectsBox(a, b, box, 1));
 
   const placements = new Map<number, MessageLabelPlacement>();
   const labeledGroups = new Set<string>();
-  for (const [i, { id, sharedLabelGroup, routeDistance, labelWidth }] of messages.entries()) {
+  for (const [i, { id, sharedLabelGroup, routeDistance, labelWidth, isFaded }] of messages.entries()) {
     if (labelWidth === 0 || placements.size >= MAX_LABELS || labeledGroups.has(sharedLabelGroup)) continue;
     const spot = Object.values(messageLabelCandidates).find((spot) =>
-      isFree(messageLabelBox(glyphCenters[i]!, spot, labelWidth)),
+      isFree(messageLabelBox(glyphCenters[i]!, spot, labelWidth), isFaded),
     );
     if (!spot) continue;
     labeledGroups.add(sharedLabelGroup);

@@ -12,6 +12,7 @@ import {
   placeServerLabels,
   type LabelPlacementInput,
   type LabelSlot,
+  voteBoxOf,
   withVoteSlots,
 } from '../geometry/server-labels.ts';
 import {
@@ -86,6 +87,8 @@ export interface ClusterViewLayout {
   readonly labelSlots: readonly LabelSlot[];
   /** The same for a label that shows votes, which gets a space even if there is no free one. */
   readonly voteSlots: readonly LabelSlot[];
+  /** The areas that votes take in addition to `occupiedBoxes`, which the labels of messages avoid. */
+  readonly voteBoxes: readonly Box[];
   /** A single unnumbered client is omitted if there is no room for it. */
   readonly clients: readonly ClientPlacement[];
   /** The areas that labels, captions, the toolbar and clients occupy. */
@@ -200,13 +203,15 @@ function layOutWithClients(input: ClusterViewLayoutInput, singleClientForm: Clie
   const { partitionBands } = drawing;
   const captionBoxes = captions.filter((box) => box !== null);
   const occupiedBoxes = [...fixedBoxes, ...filledSlots(labelSlots), ...captionBoxes];
+  const voteSlots = withVoteSlots(labelSlots, labelPlacementOf(input, drawing, [...fixedBoxes, ...captionBoxes]));
   return {
     ...drawing,
     showsDetails,
     isRegrouped: homes.some((home, i) => home !== positions[i + 1]),
     serversWithWideTimerRing: [],
     labelSlots,
-    voteSlots: withVoteSlots(labelSlots, labelPlacementOf(input, drawing, [...fixedBoxes, ...captionBoxes])),
+    voteSlots,
+    voteBoxes: voteSlots.filter((slot, id) => slot !== labelSlots[id]).map((slot) => voteBoxOf(slot, fontScale)),
     occupiedBoxes,
     toolBoxes,
     partitionSideCaptions: captions,

@@ -4,24 +4,25 @@ import { inFlightMessageLabel } from '#ui/components/text/message-labels.ts';
 import { useStoreFields } from '#ui/hooks/use-store-fields.ts';
 import { byLabelPriority, chooseLabeledMessages, labelGroupOf } from '#ui/geometry/message-priority.ts';
 import { layOutQueues } from '../geometry/message-queues.ts';
-import { SERVER_CLEARANCE_RADII } from '../geometry/ring.ts';
 import { routeProgress } from '../geometry/routes.ts';
 import { textWidth } from '#ui/geometry/text-width.ts';
-import { placeStationaryGlyphs } from '../geometry/stationary-glyphs.ts';
-import { placeStationaryLabels } from '../geometry/stationary-labels.ts';
+import type { EventNews } from '#history/news/types.ts';
 import { type MessageInFlight, useStore } from '#ui/store/index.ts';
-import { isUnknownInViewAsMode } from '#ui/geometry/server-ids.ts';
+import { CLIENT_ENDPOINT, isUnknownInViewAsMode, NO_SERVER } from '#ui/geometry/server-ids.ts';
 import { selectPausedTime } from '#ui/components/paused-time.ts';
-import { serverIconBoxes, type ClusterViewLayout } from '../layout/cluster-layout.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import type { ClusterAnimator } from '../layout/animator.ts';
 import { routeBetween } from '../layout/message-routes.ts';
+import { layOutPausedMessages } from '../layout/paused-messages.ts';
 import viewStyles from '../ClusterView.module.css';
-import { MessageLine, MessageTrail } from './message-lines.tsx';
+import { EventMessageArrow, MessageLine, MessageTrail } from './message-lines.tsx';
 import { MESSAGE_LABEL_SIZE, MovingMessage } from './MovingMessage.tsx';
 
 interface MessagesInFlightProps {
   readonly clusterLayout: ClusterViewLayout;
   readonly messages: readonly MessageInFlight[];
+  /** The event to mark. */
+  readonly event: EventNews | null;
   /** 0 if no message is selected. */
   readonly selectedMessageId: number;
   /** The server that was chosen with "View as", or `NO_SERVER`. Messages from other servers are dimmed. */
@@ -35,9 +36,17 @@ interface MessagesInFlightProps {
   readonly children: ReactNode;
 }
 
+/** What the event has sent shows its result, such as a denial, so only the other messages fade. */
+function isBystander({ id, from, sentAt }: MessageInFlight, event: EventNews | null): boolean {
+  if (event === null) return false;
+  const { server, message, at } = event.row;
+  const isMarked = server !== NO_SERVER || event.message !== undefined;
+  return isMarked && id !== message && !(sentAt === at && (from === server || from === CLIENT_ENDPOINT));
+}
+
 /** Draws each message in flight as a glyph, with a solid trail behind it and a dotted line ahead. */
 export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesInFlightProps) {
-  const { clusterLayout, messages, selectedMessageId, viewpointServer, showsGlyphs, animator } = props;
+  const { clusterLayout, messages, event, selectedMessageId, viewpointServer, showsGlyphs, animator } = props;
   // With the manual clock, every message waits for the user to deliver it, so none is marked as held.
   const { isManualClock, reducedMotion, presenting } = useStoreFields('isManualClock', 'reducedMotion', 'presenting');
   // Phones and large clusters have no room for message labels. A class can't look a message up, so it gets those that fit.
@@ -62,10 +71,13 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
     });
     return layOutQueues(queuedMessages, selectedMessageId);
   }, [messages, clusterLayout, reducedMotion, selectedMessageId]);
-  // While paused, place all glyphs and then all labels together, so that none of them covers text.
   const pausedLayout = useMemo(() => {
     if (pausedTime === null || !showsGlyphs) return null;
-    const selectedFirst = sort(byLabelPriority(messages), ({ id }) => id !== selectedMessageId);
+    const selectedFirst = sort(
+      byLabelPriority(messages),
+      ({ id }) => id !== selectedMessageId,
+      (message) => isBystander(message, event),
+    );
     const unplacedGlyphs = selectedFirst.flatMap((message) => {
       const { id, from, to, client, sentAt, deliverAt } = message;
       const route = routeBetween(message, clusterLayout);
@@ -84,27 +96,14 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
           route,
           routeDistance,
           labelWidth,
+          isFaded: isBystander(message, event),
         },
       ];
     });
-    const { positions, ring, occupiedBoxes, frame } = clusterLayout;
-    const glyphs = placeStationaryGlyphs(unplacedGlyphs, [...occupiedBoxes, ...serverIconBoxes(clusterLayout)]);
-    const placedGlyphs = unplacedGlyphs.map((item) => {
-      const { routeDistance, isSmall } = glyphs.get(item.id)!;
-      return { ...item, routeDistance, labelWidth: isSmall ? 0 : item.labelWidth };
-    });
-    const labels = placeStationaryLabels(placedGlyphs, {
-      serverPositions: positions.slice(1),
-      serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
-      occupiedBoxes,
-      frame,
-    });
-    const fractions = new Map(
-      placedGlyphs.map(({ id, route, routeDistance }) => [id, routeDistance / (route.length || 1)]),
-    );
-    return { glyphs, labels, fractions };
+    return layOutPausedMessages(unplacedGlyphs, event?.message, clusterLayout);
   }, [
     messages,
+    event,
     clusterLayout,
     showsGlyphs,
     hasRoomForLabels,
@@ -119,6 +118,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
     clusterLayout,
     message,
     isDimmed: isUnknownInViewAsMode(message.from, viewpointServer),
+    isFaded: message.id !== selectedMessageId && isBystander(message, event),
   });
   const isShrunkToArrowhead = (id: number) => pausedLayout?.glyphs.get(id)?.isSmall;
   const separateMessages = routedMessages.filter(({ id }) => !collapsedIds.has(id));
@@ -142,6 +142,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
               />
             ))
           : routedMessages.map((message) => <MessageLine key={message.id} {...routeProps(message)} />)}
+        {pausedLayout?.arrow && <EventMessageArrow {...pausedLayout.arrow} />}
       </svg>
       {props.children}
       <div className={viewStyles.layer} aria-hidden="true">

@@ -36,6 +36,7 @@ export const MovingMessage = memo(function MovingMessage(props: MovingMessagePro
     clusterLayout,
     message,
     isDimmed,
+    isFaded,
     collapsedCount,
     isLabeled,
     pausedLabel,
@@ -51,14 +52,14 @@ export const MovingMessage = memo(function MovingMessage(props: MovingMessagePro
   const labelWidth = useMemo(() => textWidth(text, MESSAGE_LABEL_SIZE, IS_LABEL_BOLD), [text]);
   const labelPlacement = useMemo(() => {
     if (text === '' || pausedLabel) return pausedLabel;
-    const { positions, ring, occupiedBoxes } = clusterLayout;
+    const { positions, ring, occupiedBoxes, voteBoxes } = clusterLayout;
     // The clearance also keeps labels off a candidate's timer ring and term.
     const placement = placeMessageLabel(
       route,
       labelWidth,
       positions.slice(1),
       ring.serverRadius * SERVER_CLEARANCE_RADII,
-      occupiedBoxes,
+      [...occupiedBoxes, ...voteBoxes],
     );
     // If the label would overlap other text, show it only when the message is selected.
     return placement.avoidsOverlaps || isSelected ? placement : null;
@@ -77,9 +78,16 @@ export const MovingMessage = memo(function MovingMessage(props: MovingMessagePro
 
   return (
     <>
-      <svg ref={glyph} className={styles.moving} data-outside-viewpoint={isDimmed || undefined}>
+      <svg
+        ref={glyph}
+        className={styles.moving}
+        data-faded={isFaded || undefined}
+        data-outside-viewpoint={isDimmed || undefined}
+      >
         {/* The line that marks the message's route must not show through a dimmed glyph. */}
-        {isDimmed && !isCollapsed && <circle className={styles.glyphBackground} r={MESSAGE_GLYPH_HALF_HEIGHT} />}
+        {(isDimmed || isFaded) && !isCollapsed && (
+          <circle className={styles.glyphBackground} r={MESSAGE_GLYPH_HALF_HEIGHT} />
+        )}
         {isSelected && (
           <circle className={isCollapsed ? styles.hollowSelection : styles.selection} r={SELECTION_RING_RADIUS} />
         )}
@@ -99,6 +107,7 @@ export const MovingMessage = memo(function MovingMessage(props: MovingMessagePro
         <svg ref={label} className={styles.moving} data-outside-viewpoint={isDimmed || undefined}>
           <text
             className={styles.label}
+            data-faded={isFaded || undefined}
             data-selected={isSelected ? '' : undefined}
             x={labelPlacement.x}
             y={labelPlacement.y}

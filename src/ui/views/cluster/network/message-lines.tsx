@@ -1,21 +1,26 @@
 /** The lines along the routes of messages. */
-import { memo, type SVGProps, useLayoutEffect, useMemo, useRef } from 'react';
+import { memo, type ReactNode, type SVGProps, useLayoutEffect, useMemo, useRef } from 'react';
+import type { EventMessage } from '#history/news/types.ts';
+import { boxCenter } from '#ui/geometry/plane.ts';
 import { pointOnRoute, type MessageRoute, routePath, TRAIL_DASH, TRAIL_GAP } from '../geometry/routes.ts';
-import { isReplyKind } from '#ui/kit/glyphs/index.ts';
+import { FaultShape, isReplyKind } from '#ui/kit/glyphs/index.ts';
 import { colorTermOfMessage, termColorSlot } from '#design/term-colors.ts';
 import type { MessageInFlight } from '#ui/store/index.ts';
 import type { ClusterAnimator } from '../layout/animator.ts';
 import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { isClientMessage, routeBetween } from '../layout/message-routes.ts';
+import { ARROW_LABEL_SIZE, ARROWHEAD_LENGTH, type EventArrow } from '../layout/paused-messages.ts';
 import styles from './network.module.css';
 
-const colorSlotOf = (message: MessageInFlight) =>
+const colorSlotOf = (message: MessageInFlight | EventMessage) =>
   isClientMessage(message) ? undefined : termColorSlot(colorTermOfMessage(message.kind, message.term));
 
 export interface RouteProps {
   readonly clusterLayout: ClusterViewLayout;
   readonly message: MessageInFlight;
   readonly isDimmed: boolean;
+  /** Whether the message has no part in the event that is marked. */
+  readonly isFaded: boolean;
 }
 
 export function useRoute({ clusterLayout, message: { from, to, fate, duplicate, client } }: RouteProps): MessageRoute {
@@ -25,11 +30,16 @@ export function useRoute({ clusterLayout, message: { from, to, fate, duplicate, 
   );
 }
 
-const lineGroupAttributes = ({ message, isDimmed }: RouteProps) => ({
+const lineAttributes = (message: MessageInFlight | EventMessage) => ({
   className: styles.messageLine,
   'data-kind': message.kind,
   'data-reply': isReplyKind(message.kind) || undefined,
   'data-term': colorSlotOf(message),
+});
+
+const lineGroupAttributes = ({ message, isDimmed, isFaded }: RouteProps) => ({
+  ...lineAttributes(message),
+  'data-faded': isFaded || undefined,
   'data-outside-viewpoint': isDimmed || undefined,
 });
 
@@ -87,6 +97,45 @@ export const MessageTrail = memo(function MessageTrail(props: MessageTrailProps)
     </g>
   );
 });
+
+/** Draws the message of the marked event in bold: as an arrow to its recipient, or up to a cross if it was lost. */
+export function EventMessageArrow({ message, route, label }: EventArrow): ReactNode {
+  const tip = pointOnRoute(route, route.length);
+  return (
+    <g data-draws="event-message">
+      <g {...lineAttributes(message)}>
+        <path
+          d={routePath({ ...route, length: Math.max(0, route.length - ARROWHEAD_LENGTH / 2) })}
+          strokeWidth={4.5}
+          strokeDasharray={isReplyKind(message.kind) ? '9 4' : undefined}
+        />
+        {!message.isLost && (
+          <path
+            className={styles.arrow}
+            d={`M0,0l${-ARROWHEAD_LENGTH},8.5v-17Z`}
+            transform={arrowheadTransform(route, route.length)}
+          />
+        )}
+      </g>
+      {message.isLost && (
+        <g transform={`translate(${tip.x} ${tip.y})`}>
+          <FaultShape kind="lost" halfHeight={10} />
+        </g>
+      )}
+      {label && (
+        <text
+          className={styles.eventLabel}
+          data-term={colorSlotOf(message)}
+          {...boxCenter(label.box)}
+          dy="0.35em"
+          fontSize={ARROW_LABEL_SIZE}
+        >
+          {label.text}
+        </text>
+      )}
+    </g>
+  );
+}
 
 /** Returns the transform for an arrowhead at a distance along a route. */
 function arrowheadTransform(route: MessageRoute, routeDistance: number): string {

@@ -2,6 +2,7 @@
 import { memo, useEffect, useMemo, useState } from 'react';
 import { DiskWriteShape, type GlyphRole, type GlyphStatus, ServerShape } from '#ui/kit/glyphs/index.ts';
 import type { ServerState } from '#ui/store/index.ts';
+import { SERVER_CLEARANCE_RADII } from '../geometry/ring.ts';
 import { type ClusterViewLayout, serverClearance, timerRingRadius } from '../layout/cluster-layout.ts';
 import type { ClusterAnimator } from '../layout/animator.ts';
 import styles from './servers.module.css';
@@ -68,6 +69,7 @@ interface ServerBackdropProps extends ServerShapeProps {
   /** Whether the server is inside an outline that is drawn around a group of servers. */
   readonly isInsideOutline: boolean;
   readonly highlight: 'none' | 'selected' | 'lassoed';
+  readonly isActing: boolean;
   /** Whether the server has a timer while it is drawn as a leader. */
   readonly leaderHasTimer: boolean;
   readonly animator: ClusterAnimator;
@@ -88,6 +90,7 @@ export const ServerBackdrop = memo(function ServerBackdrop(props: ServerBackdrop
     status,
     isInsideOutline,
     highlight,
+    isActing,
     membership,
     isDimmed,
     leaderHasTimer,
@@ -97,6 +100,7 @@ export const ServerBackdrop = memo(function ServerBackdrop(props: ServerBackdrop
   const timer = { id, radius: serverRadius * ringScale, width: Math.max(2, serverRadius * 0.1), animator };
   // A crown is taller than a circle, and its corners reach farther.
   const hasCrown = role === 'leader' && status !== 'down';
+  const highlightY = hasCrown ? -0.1 * serverRadius : 0;
   const highlightRadius = serverRadius * Math.max(ringScale + 0.26, hasCrown ? 1.72 : 0);
   return (
     <g
@@ -110,8 +114,16 @@ export const ServerBackdrop = memo(function ServerBackdrop(props: ServerBackdrop
         data-inside={isInsideOutline || undefined}
         r={serverRadius * (ringScale + 0.28)}
       />
+      {isActing && (
+        <circle
+          className={styles.event}
+          data-draws={`event-server:${id}`}
+          cy={highlightY}
+          r={Math.min(highlightRadius, SERVER_CLEARANCE_RADII * serverRadius)}
+        />
+      )}
       {highlight !== 'none' && (
-        <circle className={styles[highlight]} cy={hasCrown ? -0.1 * serverRadius : 0} r={highlightRadius} />
+        <circle className={styles[highlight]} cy={highlightY} r={highlightRadius + (isActing ? 3 : 0)} />
       )}
       {status !== 'down' && role !== 'leader' && membership !== 'learner' && <Timer {...timer} />}
       {status !== 'down' && role === 'leader' && leaderHasTimer && (

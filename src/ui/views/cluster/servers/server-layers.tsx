@@ -34,6 +34,8 @@ const shapeProps = (server: ServerState, { clusterLayout, roles, perspective }: 
 
 interface ServerBackdropsProps extends LayerProps {
   readonly selection: Selection;
+  /** The server that acts in the marked event, or `NO_SERVER`. */
+  readonly eventServer: number;
   /** The servers inside the loop that the user is drawing to create a partition. */
   readonly lassoedServers: readonly number[];
   readonly groupOutlines: readonly { readonly servers: readonly number[] }[];
@@ -42,7 +44,7 @@ interface ServerBackdropsProps extends LayerProps {
 
 /** Draws what is under the servers: their highlights and timer rings. */
 export const ServerBackdrops = memo(function ServerBackdrops(props: ServerBackdropsProps) {
-  const { cluster, selection, lassoedServers, groupOutlines, animator } = props;
+  const { cluster, selection, eventServer, lassoedServers, groupOutlines, animator } = props;
   const highlightOf = (id: number) => {
     if (selection.kind === 'server' && selection.server === id) return 'selected';
     return lassoedServers.includes(id) ? 'lassoed' : 'none';
@@ -55,6 +57,7 @@ export const ServerBackdrops = memo(function ServerBackdrops(props: ServerBackdr
         {...shapeProps(server, props)}
         leaderHasTimer={hasLeaderTimer(server)}
         isInsideOutline={groupOutlines.some((outline) => outline.servers.includes(server.id))}
+        isActing={server.id === eventServer}
         highlight={highlightOf(server.id)}
         animator={animator}
       />

@@ -10,12 +10,12 @@ import { selectViewForStep } from './view-for-step.ts';
 
 /**
  * The ballot takes the place of empty logs. Other logs decide the votes, so they stay above it. A phone has room for only
- * one of them, which is the logs if the step has changed those.
+ * one of them, which is the logs if the step has changed or compared those.
  */
 export function LogsAndBallot({ targets, ...props }: LogsViewProps): ReactNode {
   const { scene } = props;
   const isPhone = useIsNarrowWindow();
-  const isStepInLogs = useStore((state) => selectViewForStep(state) === 'logs');
+  const isStepInLogs = useStore((state) => selectViewForStep(state) === 'logs') || Boolean(scene.comparedLogs?.length);
   const { decisions } = scene.tally;
   const isWon = decisions.some((decision) => 'candidate' in decision && decision.status === 'won');
   const showsBallot = decisions.length > 0 && !(isPhone && isStepInLogs && !isWon);

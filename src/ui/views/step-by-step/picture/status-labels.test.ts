@@ -65,3 +65,9 @@ test('an isolated leader is called stale only once a later term has begun', () =
   expect(roleOfS1()).toBe('Leader');
   expect(roleOfS1(elect(2))).toBe('Stale leader');
 });
+
+test('commitIndex is a label only without the logs', () => {
+  const scene = sceneAfter(elect(1), WRITE, replicate());
+  expect(labelsIn(withStatusLabels(scene, false))[0]).toBe('commitIndex 1');
+  expect(labelsIn(withStatusLabels(scene, true))[0]).toBe('');
+});

@@ -10,14 +10,15 @@ import { isStaleLeader } from '#ui/components/text/stale-leader.ts';
 const MAX_STATUS_LENGTH = 19;
 
 /** Adds what Live says about the servers and, next to one server of each side, about a partition. */
-export function withStatusLabels(scene: Scene): Scene {
+export function withStatusLabels(scene: Scene, isBesideLogs = false): Scene {
   // The view's list is indexed by id.
   const view = { ...scene, serverCount: scene.servers.length, servers: [scene.servers[0]!, ...scene.servers] };
   const hasBallot = scene.tally.decisions.length > 0;
   const notes = scene.servers.map((server) => {
     const text = server.status === 'up' ? statusText(view, server, hasBallot) : '';
     const status = text ? [{ text, isOptional: text !== voteText(server) }] : [];
-    return [server.id, [...sideCount(view, server), ...scene.serverNotes![server.id]!, ...status]];
+    const own = scene.serverNotes![server.id]!.filter(({ isInLogs }) => !(isInLogs && isBesideLogs));
+    return [server.id, [...sideCount(view, server), ...own, ...status]];
   });
   const staleLeaders = scene.servers.filter((server) => isStaleLeader(server, view)).map(({ id }) => id);
   return { ...scene, isStepByStep: true, staleLeaders, serverNotes: Object.fromEntries(notes) };

@@ -3,14 +3,17 @@ import { useMemo, useState } from 'react';
 import type { Scene } from '#scene/types.ts';
 import { sceneForView } from '#ui/components/picture/view-scene.ts';
 import { selectStepWithOpenQuestion } from '#ui/hooks/use-scenario-story.ts';
+import { useIsNarrowWindow } from '#ui/hooks/use-screen.ts';
 import { useStableResult } from '#ui/hooks/use-stable-result.ts';
 import { type State, useStore } from '#ui/store/index.ts';
+import { comparedLogEnds } from '#ui/store/run/event-marks.ts';
 import { selectRecentNews } from '#ui/store/run/news.ts';
 import { selectHidesLeftovers, withoutLeftovers } from './leftovers.ts';
 import { selectEventServers, selectNewEntries } from './news-marks.ts';
 import { selectIsTask, selectNewStep } from './next/next-action.ts';
 import { shownClients } from './shown-clients.ts';
 import { withStatusLabels } from './status-labels.ts';
+import { selectShowsRace, withTimerRace } from './timer-race.ts';
 import type { ServerChoice } from './use-server-choice.ts';
 import type { AnimatedStepView } from './use-step-view.ts';
 
@@ -28,7 +31,8 @@ export function useStepScene(
   // After a move through the steps, the old scene keeps its marks until the new one has arrived.
   const [marks, setMarks] = useState(current);
   if (marks !== current && (view.isSettled || view.isAnimating || choice)) setMarks(current);
-  const { eventServers, newEntries, nextMessage } = marks;
+  const { eventServers, newEntries, comparedLogs, showsTimers, nextMessage } = marks;
+  const isPhone = useIsNarrowWindow();
   const isTask = useStore(selectIsTask);
   const hidesLeftovers = useStore(selectHidesLeftovers);
   const isAboutDeletion = useStore((state) => selectRecentNews(state)?.kind === 'deletion') && !choice;
@@ -41,6 +45,8 @@ export function useStepScene(
       ...scene,
       eventServers,
       newEntries,
+      comparedLogs,
+      showsTimers,
       messages: [...endedMessages, ...scene.messages],
       ...(hidesBallot && { tally: { ...scene.tally, decisions: [] } }),
       ...(!isTask && { nextMessage }),
@@ -49,18 +55,26 @@ export function useStepScene(
     const waitingClients = shownClients(source).filter(
       ({ request }) => request !== '' || source.tally.decisions.length === 0,
     );
-    return adaptScene(hidesLeftovers ? withoutLeftovers(source) : { ...source, waitingClients }, notes, onlyView);
+    return adaptScene(
+      hidesLeftovers ? withoutLeftovers(source) : { ...source, waitingClients },
+      notes,
+      onlyView,
+      isPhone,
+    );
   }, [
     scene,
     endedMessages,
     eventServers,
     newEntries,
+    comparedLogs,
+    showsTimers,
     nextMessage,
     isTask,
     hidesLeftovers,
     hidesBallot,
     notes,
     onlyView,
+    isPhone,
   ]);
 }
 
@@ -68,15 +82,18 @@ export function useStepScene(
 const selectMarks = (
   state: State,
   areShown: boolean,
-): Required<Pick<Scene, 'eventServers' | 'newEntries' | 'nextMessage'>> => ({
+): Required<Pick<Scene, 'eventServers' | 'newEntries' | 'comparedLogs' | 'showsTimers' | 'nextMessage'>> => ({
   eventServers: areShown ? selectEventServers(state) : [],
   newEntries: areShown ? selectNewEntries(state) : [],
+  comparedLogs: areShown ? comparedLogEnds(selectRecentNews(state), state) : [],
+  showsTimers: areShown && selectShowsRace(state),
   nextMessage: areShown ? (selectNewStep(state)?.message ?? null) : null,
 });
 
 /** `notes` replaces the text next to some servers. */
-function adaptScene(source: Scene, notes: Scene['serverNotes'], onlyView: OnlyView): Scene {
-  const labeled = withStatusLabels(source);
+function adaptScene(source: Scene, notes: Scene['serverNotes'], onlyView: OnlyView, isPhone: boolean): Scene {
+  const withStatus = withStatusLabels(source, onlyView !== 'cluster');
+  const labeled = source.showsTimers ? withTimerRace(withStatus, isPhone) : withStatus;
   const scene = { ...labeled, serverNotes: { ...labeled.serverNotes, ...notes } };
   if (onlyView === undefined) return scene;
   const part = sceneForView(scene, onlyView);

@@ -1,14 +1,19 @@
 /**
  * The marks of Live's logs in the picture of Step by step: commitIndex, the selected leader's view of each log, and the
- * entries that are new or will be overwritten.
+ * entries that are new, compared or will be overwritten.
  */
 import type { LogMark, Still, StillRow } from '#figures/still/types.ts';
 import type { ServerState } from '#history/shown-state.ts';
 import type { Scene } from '#scene/types.ts';
+import { comparedLogText } from '#ui/components/text/compared-log.ts';
 import { entryAt } from '#ui/geometry/logs/cells.ts';
 import { stepsText } from '../text.ts';
 
-export function withLogMarks(still: Still, { servers, logs, newEntries = [] }: Scene, selected: number): Still {
+export function withLogMarks(
+  still: Still,
+  { servers, logs, newEntries = [], comparedLogs = [] }: Scene,
+  selected: number,
+): Still {
   const leader = servers.find(({ id, role, status }) => id === selected && role === 'leader' && status !== 'down');
   function marksOf({ id, status, commitIndex }: ServerState): readonly LogMark[] {
     const pointers = (['matchIndex', 'nextIndex'] as const).flatMap((kind) => {
@@ -32,11 +37,21 @@ export function withLogMarks(still: Still, { servers, logs, newEntries = [] }: S
       .filter(({ index }) => span && span.firstIndex <= index && index <= span.lastIndex)
       .map(({ index }) => ({ kind: 'focus', index, label: stepsText.logs.isNew(id, index) }));
   }
+  const comparedMarks = ({ id }: StillRow): readonly LogMark[] =>
+    comparedLogs
+      .filter(({ server }) => server === id)
+      .map(({ index }) => ({ kind: 'compared', index, label: comparedLogText(id, index) }));
   return {
     ...still,
     rows: still.rows.map((row) => ({
       ...row,
-      marks: [...row.marks, ...newEntryMarks(row), ...marksOf(servers[row.id - 1]!), ...overwrittenMarks(row)],
+      marks: [
+        ...row.marks,
+        ...newEntryMarks(row),
+        ...comparedMarks(row),
+        ...marksOf(servers[row.id - 1]!),
+        ...overwrittenMarks(row),
+      ],
     })),
   };
 }

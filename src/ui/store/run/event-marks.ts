@@ -1,0 +1,22 @@
+/** Selects what the pictures mark about the heading's event. */
+import type { EventNews, LogEnd } from '#history/news/types.ts';
+import { NO_SERVER } from '#ui/geometry/server-ids.ts';
+import type { State } from '../state.ts';
+import { selectLiveNews } from './news.ts';
+
+/** Returns the heading's event if Live is paused at its moment. A single server's point of view may not include it. */
+export function selectPausedEvent(state: State): EventNews | null {
+  if (state.playing || state.viewpointServer !== NO_SERVER) return null;
+  // A split vote is the heading in place of the event that completes it.
+  const news = selectLiveNews(state) ?? (state.splitVote ? state.news.latest : null);
+  return news?.row.at === state.currentTime ? news : null;
+}
+
+const NO_LOG_ENDS: readonly LogEnd[] = [];
+
+/** Returns none if either log has changed since, as the candidate's may have while its request was delayed. */
+export function comparedLogEnds(news: EventNews | null, { servers }: Pick<State, 'servers'>): readonly LogEnd[] {
+  const isCurrent = ({ server, index, term }: LogEnd): boolean =>
+    servers[server]?.lastIndex === index && servers[server].lastTerm === term;
+  return news?.comparedLogs?.every(isCurrent) ? news.comparedLogs : NO_LOG_ENDS;
+}

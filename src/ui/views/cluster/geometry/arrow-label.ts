@@ -1,0 +1,32 @@
+/** Places the label of an arrow, which has no glyph to stay next to. */
+import { cross, least, range } from 'd3';
+import { type Box, boxAround, distanceToBox, segmentIntersectsBox } from '#ui/geometry/plane.ts';
+import { type MessageRoute, pointOnRoute, routeSegments } from './routes.ts';
+import { isFreeForLabel, type Obstacles } from './stationary-labels.ts';
+
+const LABEL_HEIGHT = 18;
+/** From the middle of the arrow to the middle of the label, in pixels. */
+const OFFSETS = cross(range(-120, 121, 8), range(-60, 61, 6));
+/** Each is as bad as this many pixels of distance. */
+const COST = { coveredLine: 14, coveredArrow: 70 };
+
+/** Returns the best free place, or undefined if there is none near the arrow. */
+export function placeArrowLabel(
+  arrow: MessageRoute,
+  width: number,
+  otherRoutes: readonly MessageRoute[],
+  obstacles: Obstacles,
+): Box | undefined {
+  const middle = pointOnRoute(arrow, arrow.length / 2);
+  const [ownLines, otherLines] = [routeSegments(arrow), otherRoutes.flatMap((route) => routeSegments(route))];
+  const places = OFFSETS.map(([x, y]) =>
+    boxAround({ x: middle.x + x, y: middle.y + y }, { width, height: LABEL_HEIGHT }),
+  );
+  return least(
+    places.filter((box) => isFreeForLabel(box, obstacles)),
+    (box) =>
+      distanceToBox(middle, box) +
+      COST.coveredLine * otherLines.filter(({ a, b }) => segmentIntersectsBox(a, b, box)).length +
+      (ownLines.some(({ a, b }) => segmentIntersectsBox(a, b, box, 7)) ? COST.coveredArrow : 0),
+  );
+}

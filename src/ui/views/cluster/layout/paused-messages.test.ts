@@ -1,0 +1,52 @@
+import { cross } from 'd3';
+import { expect, test } from 'vitest';
+import { boxesOverlap } from '#ui/geometry/plane.ts';
+import { messageLabelBox } from '../geometry/message-labels.ts';
+import { pointOnRoute } from '../geometry/routes.ts';
+import { layOutClusterView } from './cluster-layout.ts';
+import { routeBetween } from './message-routes.ts';
+import { layOutPausedMessages } from './paused-messages.ts';
+
+const IDS = [1, 2, 3, 4, 5];
+const LABEL_WIDTH = 80;
+
+test.each([
+  [390, 240],
+  [460, 300],
+  [490, 320],
+  [596, 400],
+])('no label covers a role or a tally in a view of %i × %i', (width, height) => {
+  const layout = layOutClusterView({
+    width,
+    height,
+    serverCount: 5,
+    cuts: [],
+    sides: [],
+    draggedPositions: new Map(),
+    labeledServers: IDS,
+    showsDetails: true,
+    toolbar: 'none',
+  });
+  const boxes = cross(IDS, IDS).flatMap(([from, to]) => {
+    if (from === to) return [];
+    const route = routeBetween({ from, to, fate: 'arrive', duplicate: false }, layout)!;
+    const reply = {
+      id: 1,
+      lane: '',
+      sharedLabelGroup: '',
+      route,
+      routeDistance: route.length / 2,
+      labelWidth: LABEL_WIDTH,
+    };
+    const request = { kind: 'requestVote', from: to, to: from, term: 1, isLost: false } as const;
+    const { labels, arrow } = layOutPausedMessages([reply], request, layout);
+    const label = labels.get(reply.id);
+    return [
+      arrow!.label?.box ?? [],
+      label ? messageLabelBox(pointOnRoute(route, label.minDistance), label, LABEL_WIDTH) : [],
+    ].flat();
+  });
+  const slots = [...layout.labelSlots, ...layout.voteSlots];
+  expect(boxes.length).toBeGreaterThanOrEqual(20);
+  expect(boxes.filter((box) => slots.some((slot) => boxesOverlap(box, slot)))).toEqual([]);
+});

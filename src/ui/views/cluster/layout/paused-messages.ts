@@ -1,0 +1,94 @@
+/** While paused, all glyphs and then all labels are placed together, so that none of them covers text. */
+import type { EventMessage } from '#history/news/types.ts';
+import { endedMessageLabel, MESSAGE_LABELS } from '#ui/components/text/message-labels.ts';
+import { type Box, boxAround } from '#ui/geometry/plane.ts';
+import { textWidth } from '#ui/geometry/text-width.ts';
+import { placeArrowLabel } from '../geometry/arrow-label.ts';
+import type { MessageLabelPlacement } from '../geometry/message-labels.ts';
+import { SERVER_CLEARANCE_RADII } from '../geometry/ring.ts';
+import { type MessageRoute, pointOnRoute } from '../geometry/routes.ts';
+import { placeStationaryGlyphs, type StationaryGlyph } from '../geometry/stationary-glyphs.ts';
+import {
+  glyphBox,
+  type Obstacles,
+  placeStationaryLabels,
+  type StationaryMessage,
+} from '../geometry/stationary-labels.ts';
+import { type ClusterViewLayout, serverIconBoxes } from './cluster-layout.ts';
+import { routeBetween } from './message-routes.ts';
+
+/** The message that the heading's event has delivered or lost. */
+export interface EventArrow {
+  readonly message: EventMessage;
+  readonly route: MessageRoute;
+  readonly label: { readonly text: string; readonly box: Box } | null;
+}
+
+interface PausedLayout {
+  readonly glyphs: ReturnType<typeof placeStationaryGlyphs>;
+  readonly labels: ReadonlyMap<number, MessageLabelPlacement>;
+  /** How much of its route each glyph has covered. */
+  readonly fractions: ReadonlyMap<number, number>;
+  readonly arrow: EventArrow | null;
+}
+
+export const ARROW_LABEL_SIZE = 14;
+export const ARROWHEAD_LENGTH = 15;
+
+/** Pass the messages in order of priority. */
+export function layOutPausedMessages(
+  messages: readonly (StationaryGlyph & StationaryMessage)[],
+  ended: EventMessage | undefined,
+  layout: ClusterViewLayout,
+): PausedLayout {
+  const { positions, ring, occupiedBoxes, voteBoxes, voteSlots, serversWithWideTimerRing, frame } = layout;
+  // In a duplicate's lane, the arrow stays clear of the reply's glyph.
+  const route = ended && routeBetween({ ...ended, fate: ended.isLost ? 'lose' : 'arrive', duplicate: true }, layout);
+  const arrowhead = route ? [arrowheadBox(route)] : [];
+  const tallies = serversWithWideTimerRing.flatMap((id) => voteSlots[id] ?? []);
+  const glyphs = placeStationaryGlyphs(messages, [
+    ...occupiedBoxes,
+    ...tallies,
+    ...arrowhead,
+    ...serverIconBoxes(layout),
+  ]);
+  const placed = messages.map((message) => {
+    const { routeDistance, isSmall } = glyphs.get(message.id)!;
+    return { ...message, routeDistance, labelWidth: isSmall ? 0 : message.labelWidth };
+  });
+  const obstaclesWith = (boxes: readonly Box[]): Obstacles => ({
+    serverPositions: positions.slice(1),
+    serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
+    occupiedBoxes: [...occupiedBoxes, ...voteBoxes, ...arrowhead, ...boxes],
+    frame,
+  });
+  const wholeGlyphs = placed.filter(({ id }) => !glyphs.get(id)!.isSmall).map(glyphBox);
+  const label = route ? labelOfArrow(ended, route, placed, obstaclesWith(wholeGlyphs)) : null;
+  return {
+    glyphs,
+    labels: placeStationaryLabels(placed, obstaclesWith(label ? [label.box] : []), route ? [route] : []),
+    fractions: new Map(placed.map(({ id, route, routeDistance }) => [id, routeDistance / (route.length || 1)])),
+    arrow: route ? { message: ended, route, label } : null,
+  };
+}
+
+const arrowheadBox = (route: MessageRoute): Box =>
+  boxAround(pointOnRoute(route, route.length - ARROWHEAD_LENGTH / 2), {
+    width: ARROWHEAD_LENGTH,
+    height: ARROWHEAD_LENGTH,
+  });
+
+function labelOfArrow(
+  message: EventMessage,
+  route: MessageRoute,
+  others: readonly StationaryMessage[],
+  obstacles: Obstacles,
+): EventArrow['label'] {
+  const name = MESSAGE_LABELS[message.kind];
+  const otherRoutes = others.map((other) => other.route);
+  for (const text of [endedMessageLabel(name, message, message.isLost), name]) {
+    const box = placeArrowLabel(route, textWidth(text, ARROW_LABEL_SIZE, true), otherRoutes, obstacles);
+    if (box) return { text, box };
+  }
+  return null;
+}
