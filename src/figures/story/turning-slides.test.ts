@@ -74,6 +74,14 @@ describe('the slides of steps', () => {
     expect(slides[1]!.focus.elections).toEqual([1, 2].map((candidate) => ({ candidate, term: 1 })));
   });
 
+  test('explain the win after a split vote by the timers, only for the server that was due first', () => {
+    const split = [...RIVALS, 'deliver S2 -> S4', 'deliver S4 -> S2'];
+    const byDeadline = tellStory(...split).history.end.nodes.toSorted((a, b) => a.electionTimer.deadline - b.electionTimer.deadline);
+    const [first, second] = byDeadline.map(({ id }) => `S${id}`);
+    expect(tellStory(...split, `elect ${first}`).texts.at(-1)).toContain(`Timeouts are random, and ${first}’s timer ended first after the split vote.`);
+    expect(tellStory(...split, `elect ${second}`).texts.at(-1)).toContain(`After the split vote, ${second} starts a new election.`);
+  });
+
   test('have no split vote if one rival wins, or while the election is open', () => {
     expect(tellStory(...RIVALS, 'deliver S1 -> S4', 'deliver S4 -> S1').headings).toEqual(['S1 wins the election']);
     expect(tellStory(...RIVALS).headings).toEqual(['Election: S1 and S2 are requesting votes']);

@@ -9,6 +9,7 @@ import { type Occurrence, partsOf, serversOf } from '#history/turning-points/typ
 import { lastIndex, lastTerm, termAt } from '#raft/core/log.ts';
 import { nodeOf } from '#sim/state/world.ts';
 import { formatList, plural, shortServerNames } from '#sim/util/english.ts';
+import { hasWonRace, raceText } from '../news/event-heading.ts';
 import { headingOf } from '../news/heading.ts';
 import { joinSentences, playgroundHeading, type PointText, serversThat, type Telling } from './telling.ts';
 
@@ -144,6 +145,7 @@ function causeOfElection({ history, point: { main }, earlier }: Telling): string
     .flatMap(({ parts }) => parts)
     .findLast(({ kind, disabledLeader }) => kind === 'win' || kind === 'split' || disabledLeader !== undefined);
   if (cause === undefined || cause.moment.events > candidacy.row.id) return '';
+  if (cause.kind === 'split' && cause.term + 1 === election.term && hasWonRace(candidacy)) return `${raceText(candidacy)} after the split vote.`;
   if (cause.kind === 'split') return `After the split vote, S${server} starts a new election.`;
   const { disabledLeader, news } = cause;
   if (

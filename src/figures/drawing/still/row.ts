@@ -59,7 +59,7 @@ function boxAtIndex(placed: PlacedRow, index: Index): Box | undefined {
 
 function markedBox(placed: PlacedRow, { kind, index }: LogMark): Box | undefined {
   const { row, columns, layout } = placed;
-  if (kind === 'violation' && index === 0) return grow(serverBox(row, layout), -3, -2);
+  if ((kind === 'violation' || kind === 'compared') && index === 0) return grow(serverBox(row, layout), -3, -2);
   if (kind !== 'commitIndex')
     return kind === 'nextIndex' || index <= (columns.at(-1)?.last ?? 0) ? boxAtIndex(placed, index) : undefined;
   const column = index === 0 ? { left: -COLUMN_GAP, width: 0 } : columns.find(({ last }) => last === index);
