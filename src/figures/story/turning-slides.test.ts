@@ -76,10 +76,16 @@ describe('the slides of steps', () => {
 
   test('explain the win after a split vote by the timers, only for the server that was due first', () => {
     const split = [...RIVALS, 'deliver S2 -> S4', 'deliver S4 -> S2'];
-    const byDeadline = tellStory(...split).history.end.nodes.toSorted((a, b) => a.electionTimer.deadline - b.electionTimer.deadline);
+    const byDeadline = tellStory(...split).history.end.nodes.toSorted(
+      (a, b) => a.electionTimer.deadline - b.electionTimer.deadline,
+    );
     const [first, second] = byDeadline.map(({ id }) => `S${id}`);
-    expect(tellStory(...split, `elect ${first}`).texts.at(-1)).toContain(`Timeouts are random, and ${first}’s timer ended first after the split vote.`);
-    expect(tellStory(...split, `elect ${second}`).texts.at(-1)).toContain(`After the split vote, ${second} starts a new election.`);
+    expect(tellStory(...split, `elect ${first}`).texts.at(-1)).toContain(
+      `Timeouts are random, and ${first}’s timer ended first after the split vote.`,
+    );
+    expect(tellStory(...split, `elect ${second}`).texts.at(-1)).toContain(
+      `After the split vote, ${second} starts a new election.`,
+    );
   });
 
   test('have no split vote if one rival wins, or while the election is open', () => {

@@ -145,7 +145,8 @@ function causeOfElection({ history, point: { main }, earlier }: Telling): string
     .flatMap(({ parts }) => parts)
     .findLast(({ kind, disabledLeader }) => kind === 'win' || kind === 'split' || disabledLeader !== undefined);
   if (cause === undefined || cause.moment.events > candidacy.row.id) return '';
-  if (cause.kind === 'split' && cause.term + 1 === election.term && hasWonRace(candidacy)) return `${raceText(candidacy)} after the split vote.`;
+  if (cause.kind === 'split' && cause.term + 1 === election.term && hasWonRace(candidacy))
+    return `${raceText(candidacy)} after the split vote.`;
   if (cause.kind === 'split') return `After the split vote, S${server} starts a new election.`;
   const { disabledLeader, news } = cause;
   if (

@@ -2,6 +2,7 @@
  * Judges the sentences that only slides have, by the servers' states. `heading-oracle.ts` judges those that the Playground
  * says too. Neither uses the code that finds or words turning points.
  */
+import { hadRandomTimeouts, wasDueFirst } from '#history/testing/timer-oracle.ts';
 import { configurationOf } from '#raft/core/configuration.ts';
 import { type Entry, entryAt, lastIndex, lastTerm, termAt } from '#raft/core/log.ts';
 import { isMajority } from '#raft/core/quorum.ts';
@@ -94,6 +95,20 @@ const CLAIMS: readonly Claim[] = [
         .join()
         .match(/\d+/g)!
         .every((term) => pastOf(ev).filter((e) => campaigns(e) && termOf(e.after) === +term).length > 1),
+  ],
+  [
+    '(Timeouts are random, and )?S(\\d+)’s timer ended first after the split vote',
+    (ev, random, id) => {
+      const starts = pastOf(ev).filter(campaigns);
+      const start = starts.findLast((e) => e.server === +id)!;
+      const startsOf = (term: number): readonly SimEvent[] => starts.filter((e) => termOf(e.after) === term);
+      return (
+        startsOf(termOf(start.before)).length > 1 &&
+        startsOf(termOf(start.after))[0] === start &&
+        wasDueFirst(ev.world.run, start) &&
+        (!random || hadRandomTimeouts(ev.world.run, start))
+      );
+    },
   ],
   ['(S\\d+) wins term (\\d+)', (ev, id, term) => eachDid(id, ev, (e) => wins(e) && termOf(e.after) === +term)],
   [

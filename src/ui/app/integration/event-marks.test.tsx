@@ -16,8 +16,10 @@ import {
   switchMode,
 } from '#ui/testing/playground.ts';
 import { renderApp, user, waitUntil } from '#ui/testing/render-app.tsx';
+import { givePictureSize } from '#ui/testing/picture-size.ts';
 
 async function openSteps(...steps: readonly StepInput[]): Promise<void> {
+  givePictureSize();
   const history = shownHistory(playSteps(manualRun(5, { noop: false }), steps));
   const end = endMoment(history);
   await renderApp(

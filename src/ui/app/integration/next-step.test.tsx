@@ -1,10 +1,11 @@
 /** @module-tag slow */
 import { act, screen, within } from '@testing-library/react';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { toEditedScenario } from '#ui/store/scenarios/notes-editor.ts';
 import { press, pressOn } from '#ui/testing/input.ts';
 import { button, openCluster, queryButton, region, switchMode } from '#ui/testing/playground.ts';
 import { renderApp, settle, user } from '#ui/testing/render-app.tsx';
+import { givePictureSize } from '#ui/testing/picture-size.ts';
 
 const next = (): HTMLElement => button(/^Next:/);
 const ballot = (): HTMLElement => screen.getByRole('group', { name: 'Ballot' });
@@ -19,14 +20,6 @@ async function choose(target: RegExp, action: RegExp): Promise<void> {
   await user.click(button(target));
   await user.click(screen.getByRole('menuitem', { name: action }));
   await settle();
-}
-
-/** The picture is drawn only once it has a size. */
-function givePictureSize(): void {
-  for (const side of ['clientWidth', 'clientHeight'] as const)
-    vi.spyOn(HTMLElement.prototype, side, 'get').mockImplementation(function (this: HTMLElement) {
-      return this.matches('[aria-label="Cluster and logs"] [data-view]') ? 700 : 0;
-    });
 }
 
 async function openSteps(): Promise<void> {

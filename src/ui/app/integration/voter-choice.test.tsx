@@ -1,10 +1,11 @@
 /** @module-tag slow */
 import { screen } from '@testing-library/react';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { press, pressOn } from '#ui/testing/input.ts';
 import { button, clusterState, openCluster, queryButton, region, switchMode } from '#ui/testing/playground.ts';
 import { settle, user } from '#ui/testing/render-app.tsx';
 import { textOf } from '#ui/testing/render-view.ts';
+import { givePictureSize } from '#ui/testing/picture-size.ts';
 
 /** The list follows the picture by one frame. */
 async function stepList(): Promise<string> {
@@ -20,11 +21,7 @@ async function choose(server: number, action: RegExp): Promise<void> {
 }
 
 async function openSteps(): Promise<void> {
-  // The picture is drawn only once it has a size.
-  for (const side of ['clientWidth', 'clientHeight'] as const)
-    vi.spyOn(HTMLElement.prototype, side, 'get').mockImplementation(function (this: HTMLElement) {
-      return this.matches('[aria-label="Cluster and logs"] [data-view]') ? 700 : 0;
-    });
+  givePictureSize();
   await openCluster({ reducedMotion: true });
   await switchMode('Step by step');
 }

@@ -128,6 +128,7 @@ export function EventMessageArrow({ message, route, label }: EventArrow): ReactN
           data-term={colorSlotOf(message)}
           {...boxCenter(label.box)}
           dy="0.35em"
+          textAnchor="middle"
           fontSize={ARROW_LABEL_SIZE}
         >
           {label.text}
