@@ -35,7 +35,7 @@ const eventMarks = (): readonly string[] =>
 const fadedLineCount = (): number => clusterView().querySelectorAll('g[data-faded]').length;
 const comparedLogs = (): readonly string[] =>
   screen.queryAllByLabelText(/^Compared/).map((mark) => mark.getAttribute('aria-label')!);
-const timerCount = (): number => screen.queryAllByRole('button', { description: /Timeout in \d+/ }).length;
+const timerCount = (): number => document.querySelectorAll('[aria-description*="Timeout in"]').length;
 
 test('paused Live marks the server that acts and its message, until it plays', async () => {
   await openCluster();

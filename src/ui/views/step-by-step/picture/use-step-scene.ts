@@ -6,7 +6,7 @@ import { selectStepWithOpenQuestion } from '#ui/hooks/use-scenario-story.ts';
 import { useIsNarrowWindow } from '#ui/hooks/use-screen.ts';
 import { useStableResult } from '#ui/hooks/use-stable-result.ts';
 import { type State, useStore } from '#ui/store/index.ts';
-import { comparedLogEnds } from '#ui/store/run/event-marks.ts';
+import { comparedLogEnds } from '#ui/components/event-marks.ts';
 import { selectRecentNews } from '#ui/store/run/news.ts';
 import { selectHidesLeftovers, withoutLeftovers } from './leftovers.ts';
 import { selectEventServers, selectNewEntries } from './news-marks.ts';

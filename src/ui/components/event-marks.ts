@@ -1,8 +1,8 @@
 /** Selects what the pictures mark about the heading's event. */
 import type { EventNews, LogEnd } from '#history/news/types.ts';
 import { NO_SERVER } from '#ui/geometry/server-ids.ts';
-import type { State } from '../state.ts';
-import { selectLiveNews } from './news.ts';
+import type { State } from '#ui/store/index.ts';
+import { selectLiveNews } from '#ui/store/run/news.ts';
 
 /** Returns the heading's event if Live is paused at its moment. A single server's point of view may not include it. */
 export function selectPausedEvent(state: State): EventNews | null {
