@@ -76,7 +76,9 @@ for (const link of ['figure-8', 'lesson/several-copies', 'lesson/catching-up', '
     const builtText = await builtSlide(page).innerText();
     await loadApp();
     await expect(appPicture(page)).toBeVisible();
-    await expect(page.locator('#root')).toHaveText(builtText, { useInnerText: true });
+    // Only a running page can measure that its text is too long.
+    const runningText = async () => (await page.locator('#root').innerText()).replace('Scroll down\n', '');
+    await expect.poll(runningText).toBe(builtText);
   });
 
 for (const [input, slide, act] of [
