@@ -65,8 +65,8 @@ export function DetailsTab({ children }: { readonly children?: ReactNode }) {
           <SelectionData selection={selection} messageDetail={messageDetail} />
         </div>
       )}
-      {showsAnswer && <WhySection why={why} />}
       {showsStory && <TurningPoints explainsCurrent={!showsAnswer} />}
+      {showsAnswer && <WhySection why={why} />}
       {isScenarioQuestionOpen && <PanelNote size="small">{EXPLANATIONS_HIDDEN}</PanelNote>}
       {showsData && explains && !(isScenarioQuestionOpen && selection.kind === 'none') && (
         <div className={styles.more}>

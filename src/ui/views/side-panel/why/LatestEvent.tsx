@@ -10,7 +10,7 @@ import { LinkButton } from '../shared/parts.tsx';
 import styles from './why.module.css';
 
 /** What just happened, and the Raft rule that fired (applied). Selecting the event shows its causes and effects. */
-export function LatestEvent({ title, row }: { readonly title?: string; readonly row: EventRow }) {
+export function LatestEvent({ title, row }: { readonly title: string; readonly row: EventRow }) {
   const { reason, rule } = sentenceOf(row, actorAt(useStore.getState(), row.at));
   const firedRule = row.firedRules.find((candidate) => candidate.rule === rule);
   const reasonText = <NarrationText parts={reason} />;

@@ -103,7 +103,12 @@ export function TurningPoints({ explainsCurrent }: { readonly explainsCurrent: b
           <PanelNote size="small">{isBehind ? labels.unfinished : labels.none}</PanelNote>
         )}
       </div>
-      {explainsCurrent && current && <LatestEvent row={withoutForcingCommand(current.row)} />}
+      {explainsCurrent && current && (
+        <LatestEvent
+          title={current === points.at(-1) ? '' : current.heading}
+          row={withoutForcingCommand(current.row)}
+        />
+      )}
       {explainsCurrent && (
         <div className={styles.questions}>
           <SuggestedQuestions currentQuestion={null} diagnosis={null} />
