@@ -17,13 +17,8 @@ const CAPTURE_DOWNLOAD = `(() => {
 })()`;
 
 const FIGURE_ROW = '//dialog//button[.//b[normalize-space()="Figure"]]';
+const MORE_ROW = '//dialog//button[.//b[normalize-space()="More"]]';
 const SVG_BUTTON = '//button[normalize-space()="SVG" and not(@aria-disabled="true")]';
-/** The drivers can't click an option. */
-const OPEN_AT_MOMENT = `(() => {
-  const select = document.querySelector('dialog select');
-  select.value = 'moment';
-  return String(select.dispatchEvent(new Event('change', { bubbles: true })));
-})()`;
 
 const BACKUP = '//dialog';
 const BACKUP_BUTTON = '//button[starts-with(., "Backup")]';
@@ -108,7 +103,7 @@ for (const { name, launch, requiredPrograms } of [
 
       await browser.click('//button[normalize-space()="Share"]');
       await expect.poll(() => textAt(browser, FIGURE_ROW)).toContain('Figure');
-      await browser.evaluate(OPEN_AT_MOMENT);
+      await browser.click(MORE_ROW);
       await expect
         .poll(async () => STATE_HASH.exec(await textAt(browser, '//p[starts-with(., "State hash")]'))?.[1])
         .toBe(STATE_HASH.exec(cliOutput)?.[1]);

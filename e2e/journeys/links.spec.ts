@@ -1,6 +1,7 @@
 import type { Browser, Page } from 'playwright/test';
 import { ClusterPage } from '../support/cluster.ts';
 import { speedUpClock } from '../support/fast-clock.ts';
+import { chooseOutput } from '../support/share.ts';
 import { expect, test } from '../support/test.ts';
 
 // Tests the URL in the address bar, and what the recipient of a link sees.
@@ -14,9 +15,10 @@ async function readShareDialog(page: Page): Promise<{ readonly link: string; rea
   const field = dialog.getByRole('textbox', { name: 'Link', exact: true });
   await expect(field).toHaveValue(/#/);
   await dialog.getByRole('combobox', { name: 'Opens at' }).selectOption('moment');
-  const hash = await dialog.getByText(/^State hash/).innerText();
   await expect(field).toHaveAttribute('aria-busy', 'false');
   const link = await field.inputValue();
+  await chooseOutput(page, 'More');
+  const hash = await dialog.getByText(/^State hash/).innerText();
   await dialog.getByRole('button', { name: 'Close' }).click();
   await expect(dialog).toBeHidden();
   return { link, hash };

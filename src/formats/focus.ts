@@ -71,6 +71,8 @@ export interface Focus {
   readonly hidesIndexes?: true;
   /** Draws the waiting and delayed messages, as Step by step does. Files and links can't have it. */
   readonly showsWaitingMessages?: true;
+  /** A turning point's ring stays round, even in a high picture. Files and links can't have it. */
+  readonly isTurningPoint?: true;
 }
 
 /** A safety property, and what it rests on. */

@@ -1,7 +1,7 @@
 /** Adds the messages that Step by step shows to a slide's scene. This module is loaded on demand. */
 import { currentMoment, type History } from '#history/index.ts';
 import { listActions } from '#history/steps/actions.ts';
-import { eventsBetween } from '#history/steps/rows.ts';
+import { eventsBetween } from '#history/record/replay.ts';
 import { delayedIdsOf, standingMessages } from '#sim/steps/messages.ts';
 import { mainMessageEventIn, toEndedMessage, toWaitingMessage } from './journeys.ts';
 import type { Scene } from './types.ts';

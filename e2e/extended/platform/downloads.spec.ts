@@ -1,3 +1,4 @@
+import { SHARED_LINKS } from '#dev/bench/page/shared-links.mjs';
 import { ClusterPage } from '../../support/cluster.ts';
 import { gzippedSize } from '../../support/downloads.ts';
 import { speedUpClock } from '../../support/fast-clock.ts';
@@ -42,10 +43,14 @@ test.describe('on a phone', () => {
     // The largest lesson leaves 15 of its 640 kB for the service worker, which these tests block.
     { link: '#lesson/deaf-leader', text: 'Your turn', maxRequests: 34, maxKilobytes: 625 },
     { link: '#figure-8', text: '1 of 18', maxRequests: 30, maxKilobytes: 610 },
+    { link: SHARED_LINKS['a shared minute of Live'], text: 'Whole story', maxRequests: 30, maxKilobytes: 625 },
     { link: '#learn', text: 'Up next', maxRequests: 39, maxKilobytes: 610 },
   ];
   for (const { link, text, maxRequests, maxKilobytes } of LINKS)
-    test(`${link} takes at most ${maxRequests} requests and ${maxKilobytes} kB`, async ({ page, context }) => {
+    test(`${link.slice(0, 30)} takes at most ${maxRequests} requests and ${maxKilobytes} kB`, async ({
+      page,
+      context,
+    }) => {
       const paths = new Set<string>();
       context.on('request', (request) => paths.add(new URL(request.url()).pathname));
       await page.goto(`./${link}`);
@@ -56,8 +61,8 @@ test.describe('on a phone', () => {
       const sizes = [...paths].map((path) => [path, gzippedSize(path)] as const);
       const report = sizes.join('\n');
       const totalBytes = sizes.reduce((total, [, size]) => total + size, 0);
-      // A lesson's file has the results of its scenarios.
-      if (link.startsWith('#lesson/')) expect(report).not.toContain('/scenarios-');
+      // A lesson's file has the results of its scenarios, and a shared run is told without a scenario file.
+      if (/^#(lesson\/|1)/.test(link)) expect(report).not.toContain('/scenarios-');
       expect(sizes.length, report).toBeLessThanOrEqual(maxRequests);
       expect(totalBytes, report).toBeLessThanOrEqual(maxKilobytes * 1000);
     });

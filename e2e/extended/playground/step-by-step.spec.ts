@@ -182,8 +182,10 @@ test('an edit flags a caption, also after a reload and in Share, and the figure 
   await steps.panel.getByRole('textbox', { name: 'Caption' }).fill('The third entry.');
   await button('Done').click();
   await steps.rows.first().click();
+  await button('Unmark panel').click();
+  await expect(steps.currentRow).not.toContainText('Slide');
   await button('Mark as panel').click();
-  await expect(steps.currentRow).toContainText('(a)');
+  await expect(steps.currentRow).toContainText('Slide 1');
   await button(/^Start/).click();
   await steps.panel.getByText('Starting term, logs, reads and more').click();
   await steps.panel.getByRole('checkbox', { name: 'No-op entry' }).click();

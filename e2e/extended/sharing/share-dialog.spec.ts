@@ -91,27 +91,28 @@ test('the link can be copied, encodes the chosen starting point and shows the sa
 
   await test.step('choosing another starting point changes the link', async () => {
     const opensAt = share.dialog.getByRole('combobox', { name: 'Opens at' });
-    await expect(opensAt).toHaveValue('moment');
+    await expect(opensAt).toHaveValue('start');
     const preview = share.dialog.getByRole('region', { name: 'Preview: what the link opens' });
-    await expect(preview).toContainText('Down');
+    await expect(preview).toContainText('1 of ');
     await opensAt.selectOption({ label: 'A new cluster' });
     await expect(share.link).toHaveValue(/#cluster/);
     await opensAt.selectOption('start');
-    await expect(share.link).toHaveValue(/#1/);
-    await expect(share.link).not.toHaveValue(link);
-    await expect(preview).toContainText('The start of the run');
+    await expect(share.link).toHaveValue(link);
     await expect(preview).not.toContainText('Down');
     await opensAt.selectOption('moment');
-    await expect(share.link).toHaveValue(link);
+    await expect(share.link).toHaveValue(/#1[^?]*$/);
+    await expect(preview).toContainText('Down');
   });
 
   await test.step('the recipient sees the same state', async () => {
+    const linkToMoment = await share.link.inputValue();
+    await chooseOutput(page, 'More');
     const stateHash = await share.dialog.getByText(/^State hash/).innerText();
     const recipientPage = await context.newPage();
-    await recipientPage.goto(await share.link.inputValue());
+    await recipientPage.goto(linkToMoment);
     await expect(new ClusterPage(recipientPage).server(3)).toHaveAccessibleName(/down/);
     const recipientShare = await new ShareDialog(recipientPage).open();
-    await recipientShare.dialog.getByRole('combobox', { name: 'Opens at' }).selectOption('moment');
+    await chooseOutput(recipientPage, 'More');
     await expect(recipientShare.dialog.getByText(/^State hash/)).toHaveText(stateHash);
     await recipientPage.close();
   });

@@ -133,6 +133,7 @@ export function lessonFromScenario(
     paperSections: sections,
     instructorNotes,
     runs: { scenario: { text } },
+    ...(story.some(({ mainView }) => mainView) && { tellsTurningPoints: true }),
     steps: withIntroduction(steps, introductionOf(goal, text, metadata.isUsersOwn), skippedSteps),
     quizItemIds: [],
   };

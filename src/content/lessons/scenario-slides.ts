@@ -44,8 +44,15 @@ export function slidesOfStory(
     run,
     defaultView,
   );
-  return story.map(({ note, shorten, question, headline, focus }, i) => {
+  return story.map(({ note, shorten, question, headline, focus, mainView }, i) => {
     const text = withoutRuleIds(note);
+    if (focus && mainView) {
+      const texts =
+        headline === undefined
+          ? splitAfterFirstSentence(text, title)
+          : { headline, caption: note, hasOwnHeadline: true };
+      return { ...texts, focus: { ...focus, isTurningPoint: true }, relevantView: mainView };
+    }
     const keepsOrder = isUsersOwn && shorten === undefined;
     const ownFocus = focus ?? shownByAuthor ?? defaultFocus(note, question?.text ?? '', traits);
     const shownFocus = isUsersOwn

@@ -14,6 +14,7 @@ export interface Slide {
   readonly part?: number;
   readonly kind: 'statement' | 'question' | 'answer';
   readonly headline: string;
+  readonly hasOwnHeadline?: boolean;
   readonly caption: string;
   /** Null on a statement slide. */
   readonly question: LessonQuestion | null;

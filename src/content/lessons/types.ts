@@ -64,8 +64,10 @@ export interface Lesson {
   readonly quizItemIds: readonly string[];
   /** The level of Break it that the lesson offers at its end. */
   readonly breakItLevel?: DisabledRuleId;
-  /** The scenario file of a story with several endings. Each of `runs` has only one. */
-  readonly textWithEndings?: string;
+  /** A story's scenario file, if `runs` lacks a part of it, such as its captions or its other endings. */
+  readonly storyFile?: string;
+  /** Set if the slides are a run's turning points, with any that its author has added. */
+  readonly tellsTurningPoints?: true;
   /** Set while the lesson is presented as a part of a lesson plan. `part` counts from 1. */
   readonly planPosition?: { readonly part: number; readonly total: number };
 }
@@ -129,6 +131,8 @@ export type SlideFigureKind = 'default' | 'panels';
 export interface SlideContent {
   /** The step's point in one line. If the step has a question, it describes the situation without the answer. */
   readonly headline: string;
+  /** Set if the headline may equal the story's title without being a stand-in. */
+  readonly hasOwnHeadline?: boolean;
   /** One or two short sentences below the picture. If the step has a question, they lead up to it and may be empty. */
   readonly caption: string;
   /** The views, servers, messages and entries that the picture shows. */

@@ -37,8 +37,14 @@ export async function findLinkedMoment(link: string, play: ScenarioSimulator): P
   const target = await readLink(link);
   switch (target.kind) {
     case 'run': {
-      const { run, moment, end, title, serverNames } = target.sharedRun;
-      return momentOfRun({ ...inlineRun(title, run, { [PICTURE_MARKER]: moment, end }), serverNames });
+      const { run, moment, end, title, serverNames, story } = target.sharedRun;
+      // A link to a Live run's slides is at the run's start, where there is nothing to see.
+      const isLiveStory =
+        target.slide !== undefined && !story && moment.now === 0 && run.commands.every(({ name }) => name !== 'step');
+      return momentOfRun({
+        ...inlineRun(title, run, { [PICTURE_MARKER]: isLiveStory ? end : moment, end }),
+        serverNames,
+      });
     }
     case 'cluster':
       return startOfRun(defaultRun(target.seed ?? DEFAULT_SEED, target.servers, target.preset));

@@ -199,7 +199,14 @@ const PAGE_GROUPS: readonly Group[] = [
     ],
   },
   { name: 'lesson', files: ['src/ui/app/lesson/LessonLayout.tsx'] },
-  { name: 'story-slides', files: ['src/content/lessons/from-scenario.ts', 'src/ui/store/lessons/story-reader.ts'] },
+  {
+    name: 'story-slides',
+    files: [
+      'src/content/lessons/from-scenario.ts',
+      'src/ui/store/lessons/story-reader.ts',
+      'src/ui/store/scenarios/told-story.ts',
+    ],
+  },
   { name: 'reader', files: ['src/ui/app/lesson/ReaderLayout.tsx'] },
   // Every scenario shows its notes in one of these.
   {
@@ -279,6 +286,7 @@ const WORKER_GROUPS: readonly Group[] = [
       'src/history/explain/lookup/leaders.ts',
       'src/history/linearizability-check/bars.ts',
       'src/history/queries/rule-firings.ts',
+      'src/history/steps/actions.ts',
       'src/raft/disabled-rules/released-ids.ts',
       'src/sim/analysis/commit-progress.ts',
       'src/sim/commands/rejections.ts',
@@ -301,6 +309,10 @@ const WORKER_GROUPS: readonly Group[] = [
       'src/sim/default-run.ts',
       'src/workers/simulation/methods/lessons.ts',
       'src/scene/journeys.ts',
+      // Neither does a shared run, whose slides need these.
+      'src/formats/focus.ts',
+      'src/formats/scenario/deciding-step.ts',
+      'src/formats/scenario/file/limits.ts',
     ],
   },
   { name: 'scenarios', files: ['src/workers/simulation/methods/scenarios.ts'] },

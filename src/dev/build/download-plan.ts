@@ -27,7 +27,8 @@ const runChunks = (onBoards: readonly OutlinedLesson[]): readonly PlannedChunk[]
   ['page', 'link-formats', '#(?!lesson/)'],
   // A shared run's hash starts with a digit.
   ['worker', 'lessons', `#${NOT_A_PAGE}(?!cluster(\\?|$))[a-z]|${SHARED_SLIDES}`],
-  ['worker', 'scenarios', `#${NOT_A_PAGE}(?!cluster(\\?|$)|lesson/)[a-z]|${SHARED_SLIDES}`],
+  ['worker', 'scenarios', `#${NOT_A_PAGE}(?!cluster(\\?|$)|lesson/)[a-z]`],
+  ['worker', 'turning-story', SHARED_SLIDES],
   // Listing the topic of every scenario would make the page larger, so this has only the best-known links.
   ['page', 'scenarios/topics/safety.ts', '#figure-8'],
   ['page', 'story-slides', IN_READER],
@@ -39,13 +40,6 @@ const viewChunks = (onBoards: readonly OutlinedLesson[]): readonly PlannedChunk[
   ['page', 'react-dom', ''],
   ['page', 'app', ''],
   ['page', 'reader', IN_READER],
-  ['page', 'scenarios/told-story.ts', SHARED_SLIDES],
-  ...['range-export', 'automatic-slides', 'scenario-export', 'tell'].map((name): PlannedChunk => [
-    'worker',
-    name,
-    SHARED_SLIDES,
-  ]),
-  ['page', 'slide/story-figure.tsx', SHARED_SLIDES],
   ['page', 'lesson', '#lesson/'],
   ['worker', 'boards', patternOf(onBoards.filter(({ firstBoard }) => firstBoard !== 'steps'))],
   ['worker', 'tasks', patternOf(onBoards.filter(({ firstBoard }) => firstBoard === 'steps'))],
@@ -74,8 +68,6 @@ export const downloadPlan: Plugin = {
       };
       const store = findChunk(chunkFiles.page, 'store');
       const listedFiles = new Set([store, workerEntry, ...filesNamedIn(html)]);
-      // A lesson needs some of the reader's files too, and lists them with its own.
-      let readerFiles: Set<string> | undefined;
       const toStep = ([owner, name, hashPattern]: PlannedChunk): string[] => {
         const withSource = Object.values(bundle).find(
           (file) => file.type === 'chunk' && file.moduleIds.some((id) => id === name || id.endsWith(`/${name}`)),
@@ -83,7 +75,8 @@ export const downloadPlan: Plugin = {
         const files = takeUnlistedFiles(
           withSource?.fileName ?? findChunk(chunkFiles[owner], name),
           bundle,
-          name === 'reader' || hashPattern === SHARED_SLIDES ? (readerFiles ??= new Set(listedFiles)) : listedFiles,
+          // A lesson needs some of the reader's files too, and lists them with its own.
+          name === 'reader' || hashPattern === SHARED_SLIDES ? new Set(listedFiles) : listedFiles,
         );
         if (files.length === 0)
           throw new Error(

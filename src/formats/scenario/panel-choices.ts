@@ -1,7 +1,26 @@
-import type { PanelChoices, StoryStep } from './types.ts';
+import type { Moment } from '#history/record/moment.ts';
+import { MAX_STORY_EVENTS } from '#history/steps/story-limit.ts';
+import type { PanelChoices, PanelSetting, ScenarioResult, StoryStep } from './types.ts';
 
 export type Caption = Pick<StoryStep, 'moment'> & Partial<Pick<StoryStep, 'question'>>;
 
 /** A story that has neither a caption nor a marked step is automatic too. */
 export const isAutomaticStory = (captions: readonly Caption[], panels: PanelChoices | undefined): boolean =>
   panels?.isAutomatic === true || (captions.length === 0 && !panels?.marks.some(({ isPanel }) => isPanel));
+
+export const panelChoicesOf = (setting: PanelSetting | undefined): Omit<PanelChoices, 'marks'> => ({
+  isAutomatic: setting !== undefined,
+  ...(setting === 'turning points' && { hasTurningPoints: true }),
+});
+
+export const panelSettingOf = (panels: PanelChoices | undefined): PanelSetting | undefined =>
+  panels?.hasTurningPoints ? 'turning points' : panels?.isAutomatic ? 'automatic' : undefined;
+
+/** A story that says what its figure shows keeps that figure on its slides. `end` is the end of its run. */
+export const allowsTurningPoints = (
+  { figure, figureContent = {} }: Pick<ScenarioResult, 'figure' | 'figureContent'>,
+  end: Moment,
+): boolean => figure === undefined && Object.keys(figureContent).length === 0 && end.events <= MAX_STORY_EVENTS;
+
+export const asksForTurningPoints = (result: ScenarioResult): boolean =>
+  result.panels?.hasTurningPoints === true && allowsTurningPoints(result, result.end);

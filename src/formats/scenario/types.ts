@@ -12,7 +12,7 @@ import type { Moment } from '#history/index.ts';
 import type { CommandArgs, EventId, Micros, Run } from '#sim/index.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import type { ExpectationName } from './expectations/index.ts';
-import type { FocusMessageType } from '../focus.ts';
+import type { FocusMessageType, FocusView } from '../focus.ts';
 
 /** A script of steps that produces a run, with its notes, questions and expectations. */
 export interface Scenario extends ScenarioMetadata {
@@ -20,7 +20,7 @@ export interface Scenario extends ScenarioMetadata {
   readonly initialRun: Run;
   /** Set if each action is a step from `sim/steps`. No step waits then, and the run starts with the manual clock. */
   readonly isStepByStep?: true;
-  readonly hasAutomaticPanels?: true;
+  readonly panelSetting?: PanelSetting;
   /** The number of actions at the beginning that only reach the state of a story’s `start` lines. */
   readonly startActionCount?: number;
   readonly figure?: FigureSetting;
@@ -138,6 +138,8 @@ export interface StoryStep extends SlideFields {
   readonly note: string;
   readonly shorten?: NoteShortening;
   readonly question: ScenarioQuestion | null;
+  /** Set if `focus` is the picture of a turning point. A phone opens on this view. It is never stored. */
+  readonly mainView?: FocusView;
 }
 
 /** A note and a question that belong to a step of Step by step, wherever in the run that step is played. */
@@ -152,8 +154,13 @@ export interface StepCaption extends SlideFields, Pick<StoryStep, 'note' | 'ques
 export interface PanelChoices<Mark extends PanelMark = PanelMark> {
   /** Whether the story keeps the panels that it would have without any caption. */
   readonly isAutomatic: boolean;
+  /** Whether the automatic slides are the run's turning points. Otherwise they are the figure's panels. */
+  readonly hasTurningPoints?: true;
   readonly marks: readonly Mark[];
 }
+
+/** A file's `panels`, unless that has its default value. */
+export type PanelSetting = 'automatic' | 'turning points';
 
 export interface PanelMark {
   readonly stepId: number;

@@ -36,6 +36,15 @@ export function* eventsFrom(history: History, id: EventId): Generator<SimEvent> 
   }
 }
 
+export function eventsBetween(history: History, start: Moment, end: Moment): readonly SimEvent[] {
+  const events: SimEvent[] = [];
+  for (const event of eventsFrom(history, start.events)) {
+    if (event.id >= end.events) break;
+    events.push(event);
+  }
+  return events;
+}
+
 /** Yields every recorded event from `id` back to the start, newest first. */
 export function* eventsBackFrom(history: History, id: EventId): Generator<SimEvent> {
   for (let nextId = Math.min(id, history.end.events - 1); nextId >= 0;) {

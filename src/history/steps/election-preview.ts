@@ -10,7 +10,7 @@ import type { Moment } from '../record/moment.ts';
 import { currentMoment } from '../record/navigation.ts';
 import { denialReasonOf, summarizeElection } from './elections.ts';
 import type { ElectionSummary } from './news.ts';
-import { eventsBetween } from './rows.ts';
+import { eventsBetween } from '../record/replay.ts';
 
 export interface ElectionPreview {
   readonly election: ElectionSummary | null;

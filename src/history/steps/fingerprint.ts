@@ -5,7 +5,7 @@ import { toArray } from '#sim/util/append-only-list.ts';
 import { textHash } from '#sim/util/random.ts';
 import type { History } from '../record/history.ts';
 import type { Moment } from '../record/moment.ts';
-import { eventsBetween } from './rows.ts';
+import { eventsBetween } from '../record/replay.ts';
 
 export interface StepFingerprint {
   /** Independent of any wording, and of the times and ids that an earlier edit shifts. */

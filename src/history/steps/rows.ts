@@ -1,14 +1,14 @@
 /** The rows of the Steps list. */
 import { STEP_MECHANICS } from '#sim/commands/step.ts';
 import { summarizeMessage } from '#sim/network/message-kind.ts';
-import type { RunCommand, SimEvent } from '#sim/state/types.ts';
+import type { RunCommand } from '#sim/state/types.ts';
 import { decodeStep } from '#sim/steps/definitions.ts';
 import { expandStep } from '#sim/steps/expand.ts';
 import { commandTitle } from '#sim/steps/titles.ts';
 import { MS, timeText } from '#sim/util/time.ts';
 import type { History } from '../record/history.ts';
 import type { Moment } from '../record/moment.ts';
-import { eventsFrom, worldAt } from '../record/replay.ts';
+import { eventsBetween, worldAt } from '../record/replay.ts';
 import { isSkipped, listActions, type RecordedAction } from './actions.ts';
 import { momentAfterAction } from '../record/action-extent.ts';
 import { type StepSummary, summarizeAction } from './summary.ts';
@@ -73,13 +73,4 @@ function rowOf(history: History, action: RecordedAction, followsSkippedStep: boo
   if (!isSkipped(action)) return { ...row, summary: summarizeAction(events, () => worldAt(history, start)) };
   const attempt = followsSkippedStep ? null : expandStep(worldAt(history, start), step, id);
   return { ...row, isSkipped: true, problem: attempt?.ok === false ? attempt.problem : '' };
-}
-
-export function eventsBetween(history: History, start: Moment, end: Moment): readonly SimEvent[] {
-  const events: SimEvent[] = [];
-  for (const event of eventsFrom(history, start.events)) {
-    if (event.id >= end.events) break;
-    events.push(event);
-  }
-  return events;
 }

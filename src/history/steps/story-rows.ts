@@ -5,9 +5,9 @@ import { momentAfterAction } from '../record/action-extent.ts';
 import type { History } from '../record/history.ts';
 import type { Moment } from '../record/moment.ts';
 import { endMoment } from '../record/navigation.ts';
-import { worldAt } from '../record/replay.ts';
+import { eventsBetween, worldAt } from '../record/replay.ts';
 import { isSkipped, listActions } from './actions.ts';
-import { eventsBetween } from './rows.ts';
+import { MAX_STORY_EVENTS } from './story-limit.ts';
 import { type StepSummary, summarizeAction, summarizeEvents } from './summary.ts';
 
 export interface StoryRow {
@@ -16,8 +16,6 @@ export interface StoryRow {
   /** The `EventMark` flags of all its events. */
   readonly marks: number;
 }
-
-const MAX_STORY_EVENTS = 100_000;
 
 /** While the clock is stopped, these only stand in for the network, and their results are told instead. */
 const MESSAGE_FAULTS: readonly string[] = ['drop', 'hold', 'duplicate'];

@@ -1,8 +1,7 @@
 /** Words the turning points of elections. */
 import { afterEvents } from '#history/record/moment.ts';
-import { eventById, worldAt } from '#history/record/replay.ts';
+import { eventsBetween, eventById, worldAt } from '#history/record/replay.ts';
 import { votersOfWin } from '#history/steps/elections.ts';
-import { eventsBetween } from '#history/steps/rows.ts';
 import { commandOf } from '#history/turning-points/fold.ts';
 import { workingLeaders } from '#sim/analysis/connectivity.ts';
 import { type Occurrence, partsOf, serversOf } from '#history/turning-points/types.ts';

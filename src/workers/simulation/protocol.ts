@@ -51,6 +51,7 @@ import type {
   SlideChoices,
   StoryTextApi,
   ToldEnding,
+  TurningStoryApi,
 } from './story-text/types.ts';
 
 export interface SimulationApi
@@ -65,6 +66,7 @@ export interface SimulationApi
     BoardApi,
     StepsApi,
     StoryTextApi,
+    TurningStoryApi,
     RangeExportApi {}
 
 /** The turning points around the present, oldest first. */
@@ -217,7 +219,7 @@ export interface ScenarioApi {
   /** Plays a scenario and checks its expectations. The reply grows with the number of commands. */
   playScenario(params: { readonly text: string }): PlayedScenario | InvalidScenario;
   /** The list is empty if the text is invalid or has no endings. */
-  playEndings(params: { readonly text: string }): readonly ToldEnding[];
+  playEndings(params: { readonly text: string; readonly tellsTurningPoints?: boolean }): readonly ToldEnding[];
   /** `labels` names the steps that the preview may show. */
   previewScenario(params: {
     readonly text: string;

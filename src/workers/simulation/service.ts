@@ -62,6 +62,9 @@ export function createSimulationService(wallClock: () => number, historyOptions:
   const loadStoryText = lazyChunk(async () =>
     (await import('./methods/story-text.ts')).createStoryTextMethods(context),
   );
+  const loadTurningStory = lazyChunk(async () =>
+    (await import('./methods/turning-story.ts')).createTurningStoryMethods(context),
+  );
   const loadRangeExport = lazyChunk(async () =>
     (await import('./methods/range-export.ts')).createRangeExportMethods(context),
   );
@@ -102,6 +105,7 @@ export function createSimulationService(wallClock: () => number, historyOptions:
     ...lazyMethods(loadScenarios, ['playScenario', 'playEndings', 'previewScenario'], 'badRequest'),
     ...lazyMethods(loadStoryText, ['playStoryText', 'updateStoryText', 'getStoryWords'], 'badRequest'),
     ...lazyMethods(loadStorySoFar, ['getStorySoFar'], 'badRequest'),
+    ...lazyMethods(loadTurningStory, ['getTurningStory'], 'badRequest'),
     ...lazyMethods(loadPuzzles, ['generatePuzzle'], 'badRequest'),
     ...lazyMethods(loadLessons, ['getScene', 'getClip'], 'badRequest'),
     ...lazyMethods(loadLevels, ['getLevelSetup'], 'badRequest'),

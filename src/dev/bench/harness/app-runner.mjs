@@ -11,6 +11,7 @@ import { showProgress } from './progress.mjs';
 /**
  * @typedef {object} Site
  * @property {string} url
+ * @property {boolean} isOwn
  * @property {number[]} responseSizes the bytes in the body of each response during the current measurement
  */
 
@@ -33,8 +34,8 @@ import { showProgress } from './progress.mjs';
 export async function withBuilds(otherBuild, use) {
   showProgress('Building the app');
   await withTimeout(LONG_WAIT_MS, 'the app to build', buildSite());
-  const ownSite = await serveSite(`${repositoryRoot}/dist`);
-  const otherSite = otherBuild === undefined ? undefined : await serveSite(otherBuild);
+  const ownSite = { ...(await serveSite(`${repositoryRoot}/dist`)), isOwn: true };
+  const otherSite = otherBuild === undefined ? undefined : { ...(await serveSite(otherBuild)), isOwn: false };
   const browser = await launchChromium();
   let pairCount = 0;
   try {

@@ -4,6 +4,7 @@ import { withBuilds } from '../harness/app-runner.mjs';
 import { medianRow } from '../harness/median-row.mjs';
 import { PHONE, throttleCpu } from './devices.mjs';
 import { recordStartupTimes, startupTimesOf, sum, totalBlockingTime } from './first-visit.mjs';
+import { SHARED_LINKS } from './shared-links.mjs';
 
 export const title = 'Arriving by a link on a phone, 20 s, gzip, 4x CPU throttling';
 
@@ -14,6 +15,7 @@ const LINKS = [
   { name: 'lesson', link: '#lesson/normal-election', maxKilobytes: 580, maxRequests: 25 },
   { name: 'largest lesson', link: '#lesson/deaf-leader', maxKilobytes: 640 },
   { name: 'story', link: '#figure-8', maxKilobytes: 610 },
+  { name: 'shared steps', link: SHARED_LINKS['shared steps'], maxKilobytes: 640 },
   { name: 'essay', link: 'invent-raft.html', maxKilobytes: 520 },
   { name: 'poll', link: '#join', maxKilobytes: 120 },
 ];

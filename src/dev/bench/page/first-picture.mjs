@@ -2,6 +2,7 @@
 import { withBuilds } from '../harness/app-runner.mjs';
 import { medianRow } from '../harness/median-row.mjs';
 import { PHONE, throttleCpu } from './devices.mjs';
+import { SHARED_LINKS } from './shared-links.mjs';
 import { startSlowProxy } from './slow-network.mjs';
 
 export const title = 'First picture on a phone, 150 ms per request, 1.6 Mbit/s, gzip, 4x CPU throttling';
@@ -11,13 +12,21 @@ const STORY = '#figure-8';
 const LESSON = '#lesson/normal-election';
 const LINKS = ['', STORY, LESSON, '#lesson/log-matching', 'invent-raft.html'];
 
-/** @typedef {{ metric: string, hash: string, record: () => void, maxRatio?: number }} Measurement */
+/** @typedef {{ hash: string, record: () => void }} Visit */
+/** @typedef {Visit & { metric: string, maxRatio?: number, inOtherBuild?: Visit }} Measurement */
 
 /** @param {import('../harness/options.mjs').BenchOptions} options */
 export async function measure({ otherBuild, raftScope, rounds }) {
   const rows = await compare(otherBuild, rounds, [
     ...LINKS.map((hash) => ({ metric: hash || 'home page', hash, record: recordFirstPicture })),
     { metric: `${STORY}, until Next has worked`, hash: STORY, record: recordFirstNext, maxRatio: 1.1 },
+    ...Object.entries(SHARED_LINKS).map(([name, hash]) => ({
+      metric: `${name}, against ${STORY} until Next has worked`,
+      hash,
+      record: recordFirstPicture,
+      inOtherBuild: { hash: STORY, record: recordFirstNext },
+      maxRatio: 1.15,
+    })),
   ]);
   if (raftScope === undefined) return rows;
   const firstSlides = [STORY, LESSON].map((hash) => ({
@@ -36,8 +45,11 @@ export async function measure({ otherBuild, raftScope, rounds }) {
 function compare(otherSite, rounds, measurements) {
   return withBuilds(otherSite, async (measureBuilds) => {
     const rows = [];
-    for (const { metric, hash, record, ...target } of measurements) {
-      const visit = () => measureBuilds(metric, PHONE, (page, { url }) => timeVisit(page, url, hash, record));
+    for (const { metric, hash, record, inOtherBuild = { hash, record }, ...target } of measurements) {
+      const visit = () =>
+        measureBuilds(metric, PHONE, (page, { url, isOwn }) =>
+          timeVisit(page, url, isOwn ? { hash, record } : inOtherBuild),
+        );
       // During this visit, the server compresses the files.
       await visit();
       const visits = [];
@@ -51,11 +63,10 @@ function compare(otherSite, rounds, measurements) {
 /**
  * @param {import('playwright').Page} page
  * @param {string} siteUrl
- * @param {string} hash
- * @param {() => void} record an init script that defines the promise `measuredTime`
+ * @param {Visit} visit its `record` is an init script that defines the promise `measuredTime`
  * @returns {Promise<number | undefined>} undefined if the build lacks the page, as an older release may
  */
-async function timeVisit(page, siteUrl, hash, record) {
+async function timeVisit(page, siteUrl, { hash, record }) {
   if (!(await fetch(siteUrl + hash, { method: 'HEAD' })).ok) return undefined;
   const { url, server } = await startSlowProxy(siteUrl);
   await throttleCpu(page);

@@ -43,6 +43,7 @@ const FIELDS = [
   'serverNames',
   'figure',
   'figureContent',
+  'turningPoints', // Not a part of `panels`, so that an older copy asks for a newer version
 ] as const;
 type FieldName = (typeof FIELDS)[number];
 
@@ -66,6 +67,9 @@ export function decodePayload(text: string): SharedRun {
   if (figure !== EMPTY && !isFigureSetting(figure)) throw new NewerLinkError(linkMessages.unknownFields);
   const figureContent = field('figureContent');
   if (figureContent !== EMPTY && !isFigureContent(figureContent)) throw new NewerLinkError(linkMessages.unknownFields);
+  const turningPoints = field('turningPoints');
+  if (turningPoints !== EMPTY && (turningPoints !== 1 || field('panels') === EMPTY))
+    throw new NewerLinkError(linkMessages.unknownFields);
   const version = requireInteger(field('simulatorVersion'));
   const run = readRun(field);
   // The end of the run is stored as an offset from the linked moment, in events and in time.
@@ -90,7 +94,7 @@ export function decodePayload(text: string): SharedRun {
     title: field('title') === EMPTY ? '' : cleanTitle(field('title')),
     ...(field('story') !== EMPTY && { story: withDecodedSlides(decodeStory(field('story')), field('slides')) }),
     ...(field('otherCaptions') !== EMPTY && { otherCaptions: decodeCaptions(field('otherCaptions')) }),
-    ...(field('panels') !== EMPTY && { panels: decodePanels(field('panels')) }),
+    ...(field('panels') !== EMPTY && { panels: decodePanels(field('panels'), turningPoints === 1) }),
     ...(serverNames !== EMPTY && { serverNames }),
     ...(figure !== EMPTY && { figure }),
     ...(figureContent !== EMPTY && { figureContent }),

@@ -19,7 +19,7 @@ import type { SharedRun } from '../types.ts';
  * The fields, in order: simulator version, seed, server count, 1 for the manual clock, options, settings, initial
  * server states, commands, [events, time] of the linked moment followed by the offsets from there to the end, view
  * state, title, branches, story, the story's slides, other captions, panels, server names, figure, the figure's
- * content. An empty field is 0, and trailing zeros are omitted.
+ * content, 1 if the slides are the turning points. An empty field is 0, and trailing zeros are omitted.
  */
 export function encodePayload(sharedRun: SharedRun): string {
   const { run, branches, moment, end, viewState, title, story, otherCaptions = [], panels } = sharedRun;
@@ -46,6 +46,7 @@ export function encodePayload(sharedRun: SharedRun): string {
     sharedRun.serverNames ?? 0,
     sharedRun.figure ?? 0,
     sharedRun.figureContent ?? 0,
+    panels?.hasTurningPoints ? 1 : 0,
   ];
   while (fields.at(-1) === 0) fields.pop();
   return JSON.stringify(fields);

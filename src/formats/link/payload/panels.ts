@@ -10,8 +10,12 @@ export const encodePanels = ({ isAutomatic, marks }: PanelChoices): unknown => [
 ];
 
 /** Throws `InvalidLinkError`. */
-export function decodePanels(raw: unknown): PanelChoices {
+export function decodePanels(raw: unknown, hasTurningPoints = false): PanelChoices {
   const [mode, ...ids] = isList(raw) ? raw.map(requireInteger) : [];
   if (mode !== 0 && mode !== 1) throw new InvalidLinkError(linkMessages.invalidRun);
-  return { isAutomatic: mode === 1, marks: ids.map((id) => ({ stepId: Math.abs(id), isPanel: id > 0 })) };
+  return {
+    isAutomatic: mode === 1,
+    ...(hasTurningPoints && { hasTurningPoints }),
+    marks: ids.map((id) => ({ stepId: Math.abs(id), isPanel: id > 0 })),
+  };
 }

@@ -89,7 +89,9 @@ const isMessagePattern = objectOf<Exclude<keyof MessagePattern, 'id'>>({
 });
 
 /** A link can't have the fields that are only for lessons and slides. */
-const isFocus = objectOf<Exclude<keyof Focus, 'argument' | `hides${string}` | 'showsWaitingMessages'>>(
+const isFocus = objectOf<
+  Exclude<keyof Focus, 'argument' | `hides${string}` | 'showsWaitingMessages' | 'isTurningPoint'>
+>(
   {
     views: (views) => isList(views) && views.length > 0 && isViewList(views) && views[0] !== views[1],
     servers: listOf(isServer, MAX_SERVER_ID),

@@ -68,7 +68,7 @@ function readValue(value: unknown, report: ProblemReporter): Scenario | null {
     ...readMetadata(file),
     initialRun,
     ...(isStepByStep && { isStepByStep }),
-    ...(file.panels === 'automatic' && { hasAutomaticPanels: true }),
+    ...(file.panels && file.panels !== 'captions' && { panelSetting: file.panels }),
     ...(file.figure && { figure: file.figure }),
     ...(file.checked && { checked: file.checked }),
     ...(file.startSteps && { startActionCount: file.startSteps }),

@@ -29,7 +29,7 @@ export interface ScenarioRecording extends Pick<Scenario, 'show' | 'checked' | '
   readonly figure?: FigureSetting | undefined;
   /** Notes and questions to show at given positions. */
   readonly notes?: readonly RecordedNote[];
-  readonly hasAutomaticPanels?: boolean;
+  readonly panelSetting?: Scenario['panelSetting'] | undefined;
   /** The ends of the steps that are marked or unmarked as panels. */
   readonly panelMarks?: readonly (RunPosition & { readonly isPanel: boolean })[];
   /** The ends of the steps that have a `show:` line. */
@@ -46,7 +46,7 @@ export function recordScenario({
   serverNames,
   figure,
   notes = [],
-  hasAutomaticPanels = false,
+  panelSetting,
   panelMarks = [],
   show = [],
   showMarks = [],
@@ -89,7 +89,7 @@ export function recordScenario({
     // `shows` is the default view of the scenario's slides.
     shows: notes.some(({ question }) => question) ? defaultViewFor(run) : 'timeline',
     initialRun: { ...runSetup, commands: [] },
-    ...(hasAutomaticPanels && { hasAutomaticPanels }),
+    ...(panelSetting && { panelSetting }),
     steps: [...[...noteSteps, ...markSteps, ...figureSteps, ...commandSteps].sort(byPosition), stepAt(end, {})],
     expect: [],
   };

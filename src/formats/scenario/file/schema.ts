@@ -391,8 +391,8 @@ const fileFields = {
   ),
   panels: optional(
     withDescription(
-      'With "automatic", the steps without a note are grouped into further slides and panels. Default: "captions".',
-      keywordSchema('“panels”', ['captions', 'automatic']),
+      'With "automatic", the steps without a note are grouped into further slides and panels. With "turning points", the further slides are the run’s turning points instead. Default: "captions".',
+      keywordSchema('“panels”', ['captions', 'automatic', 'turning points']),
     ),
   ),
   figure: optional(

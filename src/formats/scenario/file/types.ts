@@ -13,7 +13,7 @@ import type { FileArgs } from './args.ts';
 import type { FileFocus } from './focus.ts';
 
 export interface ScenarioFile extends FileMetadata {
-  readonly panels?: 'captions' | 'automatic';
+  readonly panels?: 'captions' | 'automatic' | 'turning points';
   readonly figure?: FigureSetting;
   readonly show?: readonly string[];
   readonly checked?: readonly CheckSubjects[];

@@ -34,7 +34,7 @@ export function writeScenario(scenario: Scenario): string {
     ...nonEmptyFields({ teacher: instructorNotes }),
     // `shows` says whether the scenario's slides show the logs by default.
     ...(shows === 'logs' && { shows }),
-    ...(scenario.hasAutomaticPanels && { panels: 'automatic' }),
+    ...(scenario.panelSetting && { panels: scenario.panelSetting }),
     ...(scenario.figure && { figure: scenario.figure }),
     ...(scenario.show && { show: scenario.show }),
     ...(scenario.checked && { checked: scenario.checked }),

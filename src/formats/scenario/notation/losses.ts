@@ -49,7 +49,7 @@ function contentsOf(scenario: Scenario): Readonly<Record<string, unknown>> {
     'captions or questions': collect(({ note, question, headline, focus, shorten, isPanel, label }) =>
       [note, question, headline, focus, shorten, isPanel, label].filter((value) => value || value === false),
     ),
-    panels: scenario.hasAutomaticPanels,
+    panels: scenario.panelSetting,
     figure: scenario.figure,
     '“show” or “begin”': [
       scenario.show,

@@ -47,7 +47,7 @@ export function printHeader(scenario: Scenario): Readonly<Partial<Record<Field |
     section: sections.flatMap((section) => fieldLines('section', section)),
     minutes: minutes > 0 ? [`minutes: ${minutes}`] : [],
     shows: shows === 'logs' ? ['shows: logs'] : [],
-    panels: scenario.hasAutomaticPanels ? ['panels: automatic'] : [],
+    panels: scenario.panelSetting ? [`panels: ${scenario.panelSetting}`] : [],
     figure: fieldLines('figure', scenario.figure),
     show: showLines(scenario.show),
     ...printCluster(scenario.initialRun, scenario.serverNames),

@@ -2,6 +2,7 @@
  * Runs a scenario. The result is an ordinary run, and is the same every time. The result's `story` lists the steps with
  * a note or a question, and `markers` maps each step label to its point in the run.
  */
+import { panelChoicesOf } from '../panel-choices.ts';
 import { endMoment, type History, type Moment, currentMoment } from '#history/index.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import type { EventId } from '#sim/index.ts';
@@ -124,8 +125,8 @@ export function runScript(
     advanceUntilBooted(state);
     checkExpectations(END_OF_SCENARIO, scenario.expect);
   }
-  const isAutomatic = scenario.hasAutomaticPanels === true;
-  const panels = (isAutomatic || marks.length > 0) && { panels: { isAutomatic, marks } };
+  const choices = panelChoicesOf(scenario.panelSetting);
+  const panels = (choices.isAutomatic || marks.length > 0) && { panels: { ...choices, marks } };
   const names = scenario.serverNames && { serverNames: scenario.serverNames };
   const figure = scenario.figure && { figure: scenario.figure };
   return {

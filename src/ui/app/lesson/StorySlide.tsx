@@ -25,6 +25,7 @@ import { useBuiltFirstSlide } from './use-built-first-slide.ts';
 import { ViewerFrame } from './ViewerFrame.tsx';
 
 const showWholeStory = (): void => void actions.showWholeStory(true);
+const tryIt = (): void => actions.startDetour('run');
 
 /** A slide of a story. */
 export function StorySlide({ story }: { readonly story: OpenLesson }): ReactNode {
@@ -39,6 +40,8 @@ export function StorySlide({ story }: { readonly story: OpenLesson }): ReactNode
   const autoplay = useAutoplay(story, text.headline + text.caption + (slide.kind === 'answer' ? slide.caption : ''));
   const replay = useReplayButton(() => actions.showClip(positionOfSlide(lesson, slide, position)));
   const next = nextOf(story, isAtStill);
+  // A key that turns the slides must not leave them.
+  const turnForward = (): void => (next.run === tryIt ? reader && showWholeStory() : next.run?.());
   function back(): void {
     autoplay.stop();
     goBack(story);
@@ -46,10 +49,7 @@ export function StorySlide({ story }: { readonly story: OpenLesson }): ReactNode
   // A clip names a violation only once its picture has reached it.
   const judged = picture.setting?.played?.clip.pictures[0] ?? scene;
   return (
-    <ViewerFrame
-      data-awaits-picture={awaitsPicture || undefined}
-      shortcuts={slideShortcuts(story, () => next.run?.(), back)}
-    >
+    <ViewerFrame data-awaits-picture={awaitsPicture || undefined} shortcuts={slideShortcuts(story, turnForward, back)}>
       <Viewer
         headline={<SubscriptText text={asTyped([figure?.label, text.headline].filter(Boolean).join(' '))} />}
         notice={slide.runChangeNotice && <AuthorText text={`${slide.runChangeNotice}.`} />}
@@ -71,9 +71,11 @@ export function StorySlide({ story }: { readonly story: OpenLesson }): ReactNode
           </>
         }
         tools={
-          <Button variant="quiet" onClick={() => actions.startDetour('run')}>
-            {viewerText.tryIt}
-          </Button>
+          next.run !== tryIt && (
+            <Button variant="quiet" onClick={tryIt}>
+              {viewerText.tryIt}
+            </Button>
+          )
         }
         replay={autoplay.isCountingDown ? { label: viewerText.pause, run: autoplay.toggle } : replay}
         back={{ run: previousSlidePosition(story) && back }}
@@ -94,6 +96,7 @@ export function StorySlide({ story }: { readonly story: OpenLesson }): ReactNode
 /** An embed has no Whole story, so it stays on its last slide. */
 function nextOf(story: OpenLesson, isAtStill: boolean): ViewerButton {
   const { finish, next, showAnswer } = viewerText;
+  if (isAtStill && isAtEnd(story) && story.lesson.tellsTurningPoints) return { label: viewerText.tryIt, run: tryIt };
   if (isAtStill && isAtEnd(story))
     return story.reader ? { label: finish, run: showWholeStory } : { label: next, run: null };
   return { label: isAtStill && hasOpenQuestion(story) ? showAnswer : next, run: () => goForward(story) };

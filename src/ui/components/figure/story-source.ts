@@ -6,6 +6,7 @@ import { actions, useStore } from '#ui/store/index.ts';
 export async function fetchStorySource(lesson: Lesson | null): Promise<string> {
   const state = useStore.getState();
   const ownRun = state.lesson?.isFromScenario && !state.lesson.reader ? lesson?.runs['scenario'] : undefined;
-  if (ownRun && 'text' in ownRun) return lesson!.textWithEndings ?? ownRun.text;
+  if (ownRun && lesson!.storyFile) return lesson!.storyFile;
+  if (ownRun && 'text' in ownRun) return ownRun.text;
   return actions.fetchScenarioText(state.lesson && lesson ? lesson.title : runTitle(state));
 }

@@ -53,6 +53,7 @@ function textsOf(lesson: Lesson, slide: Slide, isFromScenario: boolean): Pick<Sc
   if (!isFromScenario) return { heading: headline, caption };
   if (kind === 'answer')
     return { heading: speakerNotes ? 'Answer' : headline, caption: `${speakerNotes} ${caption}`.trim() };
+  if (slide.hasOwnHeadline) return { heading: headline, caption };
   return { heading: headline === lesson.title || text.includes(headline) ? '' : headline, caption: text };
 }
 

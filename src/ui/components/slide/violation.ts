@@ -37,9 +37,10 @@ export function warningOf(scene: Scene, hidesAnswerSpoilers: boolean): string {
   const { disabledRules, comparison } = scene;
   const rules = disabledRules.filter((rule) => comparison?.scene.disabledRules.includes(rule) ?? true);
   // A lesson introduces its read mode itself.
-  const readWarnings = scene.focus.showsWaitingMessages
-    ? unsafeReadWarnings(scene.clientOperations.map(({ readMode }) => readMode))
-    : [];
+  const readWarnings =
+    scene.focus.showsWaitingMessages || scene.focus.isTurningPoint
+      ? unsafeReadWarnings(scene.clientOperations.map(({ readMode }) => readMode))
+      : [];
   return [violatedProperty && slideText.violated(violatedProperty), disabledRulesSummary(rules), ...readWarnings]
     .filter(Boolean)
     .join(' · ');

@@ -29,6 +29,8 @@ export interface ViewerProps {
   readonly textRoom: TextRoom;
   /** Without a picture, the text has the whole box. */
   readonly picture?: ReactNode;
+  /** Puts a short text above the picture, which then has the whole width. */
+  readonly hasTextAbove?: boolean;
   /** The position, at the start of the bar. */
   readonly place?: ReactNode;
   /** Buttons that only some steps have. They never move the last three. */
@@ -74,7 +76,7 @@ export function Viewer(props: ViewerProps): ReactNode {
   const Heading = isPreview ? 'h3' : 'h1';
   return (
     <div className={styles.viewer} data-viewer={textRoom}>
-      <div className={cx(styles.grid, !picture && styles.textOnly)}>
+      <div className={cx(styles.grid, !picture && styles.textOnly, props.hasTextAbove && styles.textAbove)}>
         <div className={styles.column}>
           <div
             ref={text}

@@ -16,7 +16,6 @@ import {
 } from '#content/lessons/player.ts';
 import { slideAt } from '#content/lessons/slides.ts';
 import type { Lesson } from '#content/lessons/types.ts';
-import { writeSlideLink } from '#formats/link/slide-link.ts';
 import type { Plan } from '#formats/plan/types.ts';
 import { type BoardDependencies, createBoardSession } from '../board/session.ts';
 import { recordMoves, type TaskRecord } from '../board/task-record.ts';
@@ -42,6 +41,7 @@ import { type LoadedLessonRuns, loadLessonRuns } from './lesson-runs.ts';
 import { findLesson, findStep } from './lookup.ts';
 import type { ProgressTracker } from './progress.ts';
 import { createRunControl } from './run-control.ts';
+import { linkToStep } from './slide-links.ts';
 import type { LessonState, OpenLesson, OpenPlan, PlayheadState } from './state.ts';
 import { boardSetupOf } from './step-board.ts';
 import { createStoryTeller } from './story-teller.ts';
@@ -85,7 +85,7 @@ export function createLessonPlayer({
   const { getState, setState } = store;
   const runControl = createRunControl({ store, player });
   const clipPlayer = createClipPlayer(store);
-  const { tellStory, tellFile } = createStoryTeller(store, { session, scenarios });
+  const { tellStory, tellPanels, tellFile } = createStoryTeller(store, { session, scenarios });
 
   const driver = createLessonDriver(
     { store, player, runs, control: runControl },
@@ -116,7 +116,7 @@ export function createLessonPlayer({
     setState({
       lesson: {
         ...openLesson,
-        ...(reader && { sharedLinkHash: writeSlideLink(reader.hash, position.step + 1) }),
+        ...(reader && { sharedLinkHash: linkToStep(reader.hash, openLesson, position.step) }),
         position,
         board: boardAt(openLesson, position),
         answerDraft: null,
@@ -420,6 +420,7 @@ export function createLessonPlayer({
     open,
     start,
     tellStory,
+    tellPanels,
     tellFile,
     jumpTo,
     /** Resolves when the run has reached the lesson's position or is playing toward it. */

@@ -74,7 +74,7 @@ export interface OpenReader {
   readonly source: StoredRun & { readonly scenario: OpenScenario };
   /** That run on the branch of each later ending, by the name of the lesson's run. */
   readonly endingSources: ReadonlyMap<string, StoredRun>;
-  /** The story as a scenario file. */
+  /** The story as a scenario file, or '' if an export of the lesson's run gives the same. */
   readonly file: string;
   /** While the whole story is shown, the step that it covers. */
   readonly stepUnderWholeStory?: number | undefined;

@@ -136,12 +136,12 @@ test('steps without captions are shared as slides with their title, and every sl
   const hash = await hashOf(author, 'start');
   const page = await openReader(hash);
   expect(page.state().lesson).toMatchObject({
-    lesson: { title: '<b>Two</b> leaders', steps: { length: 2 } },
+    lesson: { title: '<b>Two</b> leaders', steps: { length: 4 } },
     position: { step: 0 },
     sharedLinkHash: hash,
   });
   page.actions.goToLessonStep(1);
-  await eventually(() => expect(page.state().lesson!.sharedLinkHash).toBe(hash.replace(/1$/, '2')));
+  await eventually(() => expect(page.state().lesson!.sharedLinkHash).toContain(`${hash}&event=`));
   expect(await hashOf(page, 'start')).toBe(hash);
   expect((await openReader(await hashOf(page, 'lessonStep'))).state().lesson!.position.step).toBe(1);
 });

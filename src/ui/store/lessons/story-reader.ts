@@ -1,5 +1,7 @@
 /** Opens and closes the reader. This module loads on demand. */
-import { askForSlides, splitSlideLink, WHOLE_STORY } from '#formats/link/slide-link.ts';
+import type { Lesson } from '#content/lessons/types.ts';
+import { askForSlides, type LinkedSlide, splitSlideLink, WHOLE_STORY } from '#formats/link/slide-link.ts';
+import { MAX_STORY_EVENTS } from '#history/steps/story-limit.ts';
 import { runTitle } from '#narration/state/run-title.ts';
 import type { RunSerializer } from '../lifecycle/run-serializer.ts';
 import type { Runs } from '../lifecycle/runs.ts';
@@ -7,13 +9,16 @@ import type { Notices } from '../notices/notices.ts';
 import type { PageActions } from '../playback/pages.ts';
 import type { RunState } from '../run/state.ts';
 import type { StoredRun } from '../run/stored-run.ts';
-import { isWholeStory } from '../run/story.ts';
+import { hasSteps, isWholeStory } from '../run/story.ts';
+import { captionsOnBranch } from '../scenarios/captions.ts';
 import { toEndingRun } from '../scenarios/runner.ts';
 import type { Scenarios } from '../scenarios/scenarios.ts';
 import { scenarioText } from '../scenarios/text.ts';
+import type { ToldStory } from '../scenarios/told-story.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import type { LessonOpenMode, LessonPlayer } from './lesson-player.ts';
+import { findLinkedStep, findStepLike, type LoadedStory } from './slide-links.ts';
 import { type LessonState, showsWholeStory } from './state.ts';
 import { lessonText } from './text.ts';
 
@@ -26,6 +31,15 @@ interface Dependencies {
   readonly scenarios: Pick<Scenarios, 'loadRun' | 'actions'>;
   readonly lessons: LessonPlayer;
 }
+
+/** In version 1.4, the slides of steps without captions were their figure's panels, and its links count those. */
+const countsPanels = ({ slide, event }: LinkedSlide, lesson: Lesson, { run, scenario }: StoredRun): boolean =>
+  lesson.tellsTurningPoints === true &&
+  !scenario?.panels?.hasTurningPoints &&
+  hasSteps(run) &&
+  event === undefined &&
+  slide !== 1 &&
+  slide !== WHOLE_STORY;
 
 export type StoryReader = ReturnType<typeof createStoryReader>;
 
@@ -52,16 +66,23 @@ export function createStoryReader({ store, notices, pages, runs, runSerializer, 
    */
   async function open(run: StoredRun, link: string, openMode: LessonOpenMode, isCurrent = () => true): Promise<string> {
     if (!isCurrent()) return '';
-    const { storyLink, slide = 1 } = splitSlideLink(link);
+    const { storyLink, slide = 1, event } = splitSlideLink(link);
+    const linked = { slide, ...(event !== undefined && { event }) };
     const hash = isWholeStory(run) ? storyLink : askForSlides(storyLink);
     const linkedEvents = openMode === 'pushHistoryEntry' ? 0 : (run.events ?? 0);
     const isAtCaption = linkedEvents > run.run.options.servers;
     const { lesson: openLesson, page } = getState();
-    if (openLesson?.reader?.hash === hash && page === 'run' && !isAtCaption) {
+    if (
+      openLesson?.reader?.hash === hash &&
+      page === 'run' &&
+      !isAtCaption &&
+      !countsPanels(linked, openLesson.lesson, run)
+    ) {
+      const step = findLinkedStep(openLesson, linked);
       // The slide under the whole story keeps its answer.
-      const keepsSlide = slide === WHOLE_STORY || slide - 1 === openLesson.reader.stepUnderWholeStory;
+      const keepsSlide = slide === WHOLE_STORY || step === openLesson.reader.stepUnderWholeStory;
       if (keepsSlide) showWholeStory(slide === WHOLE_STORY);
-      else lessons.actions.goToLessonStep(slide - 1);
+      else lessons.actions.goToLessonStep(step);
       return '';
     }
     const scenario = run.scenario!;
@@ -76,8 +97,7 @@ export function createStoryReader({ store, notices, pages, runs, runSerializer, 
           : runs.switchTo(run, { playing: false, addHistoryEntry: false }));
         if (problem !== '') return lessonText.cannotOpen(problem);
       }
-      const file = scenario.text || (await scenarios.actions.fetchScenarioText(runTitle(getState())));
-      const told = await (scenario.text ? lessons.tellFile(scenario) : lessons.tellStory());
+      const told = await (scenario.text ? lessons.tellFile(scenario) : tellOpenRun(run));
       if (!isCurrent()) return '';
       const lesson = told.ok ? told.lesson : null;
       if (lesson === null) {
@@ -89,6 +109,11 @@ export function createStoryReader({ store, notices, pages, runs, runSerializer, 
         return '';
       }
 
+      const file =
+        scenario.text ||
+        (lesson.tellsTurningPoints
+          ? (lesson.storyFile ?? '')
+          : await scenarios.actions.fetchScenarioText(runTitle(getState())));
       const endings = [...((told.ok && told.endings) || [])];
       const reader = {
         hash,
@@ -99,14 +124,34 @@ export function createStoryReader({ store, notices, pages, runs, runSerializer, 
         exitPage: isFromLink || page === 'run' ? 'learn' : page,
       } as const;
       const origin = { isFromScenario: true, sourceScenario: scenario, sourceRun: run, reader };
-      const lessonRun = isAtCaption ? (await lessons.actions.fetchLessonRuns(lesson))?.['scenario'] : undefined;
-      const step = lessonRun
-        ? lesson.steps.findIndex(({ id }) => lessonRun.momentOf(id)?.events === linkedEvents)
-        : slide - 1;
+      const step = await findStep(lesson, isAtCaption ? { slide: 1, event: linkedEvents } : linked, run);
+      if (!isCurrent()) return '';
       return await lessons.start(lesson, step, origin, needsOpenRun ? 'initialLoad' : openMode);
     } finally {
       if (isCurrent()) setState({ isOpeningStory: false });
     }
+  }
+
+  async function tellOpenRun({ recordedEnd }: StoredRun): Promise<ToldStory> {
+    // The replay of a long run stops at a limit, and its beginning would pass for the whole story.
+    const isCutShort =
+      getState().recordedEnd.events < recordedEnd.events && getState().recordedEnd.now < recordedEnd.now;
+    const isTooLong =
+      captionsOnBranch(getState()).length === 0 && (isCutShort || recordedEnd.events > MAX_STORY_EVENTS);
+    return isTooLong ? { ok: false, problem: scenarioText.tooLongForSlides } : lessons.tellStory();
+  }
+
+  async function withRuns(lesson: Lesson): Promise<LoadedStory | null> {
+    const lessonRuns = await lessons.actions.fetchLessonRuns(lesson);
+    return lessonRuns && { lesson, runs: lessonRuns };
+  }
+
+  async function findStep(lesson: Lesson, linked: LinkedSlide, run: StoredRun): Promise<number> {
+    const story = await withRuns(lesson);
+    if (story === null) return 0;
+    const told = countsPanels(linked, lesson, run) ? await lessons.tellPanels() : null;
+    const panels = told?.ok && told.lesson && (await withRuns(told.lesson));
+    return panels ? findStepLike(story, panels, linked.slide) : findLinkedStep(story, linked);
   }
 
   async function openOrReport(run: StoredRun | null, hash: string): Promise<void> {

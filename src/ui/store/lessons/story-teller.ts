@@ -8,6 +8,8 @@ import type { TellingDependencies, ToldStory } from '../scenarios/told-story.ts'
 interface StoryTeller {
   /** Returns the open lesson, or else the story of the current branch. */
   readonly tellStory: () => Promise<ToldStory>;
+  /** Returns the panels of the current branch's figure as slides. */
+  readonly tellPanels: () => Promise<ToldStory>;
   /** Returns the file's whole story, even if the user has acted since. */
   readonly tellFile: (scenario: OpenScenario) => Promise<ToldStory>;
 }
@@ -22,6 +24,7 @@ export const createStoryTeller = (
       ? { ok: true, lesson }
       : (await import('../scenarios/told-story.ts')).loadToldStory(getState(), dependencies);
   },
+  tellPanels: async () => (await import('../scenarios/told-story.ts')).loadPanelStory(getState(), dependencies),
   async tellFile({ name, text }) {
     const loaded = await dependencies.scenarios.load(name === '' ? { text } : { scenario: name });
     if (loaded === null) return { ok: false, problem: scenarioText.noWorker };

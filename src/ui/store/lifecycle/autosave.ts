@@ -39,7 +39,7 @@ export function createAutosave({
     const storedRun = runSerializer.getCurrent();
     if (storedRun === null || store.getState().phase === 'loading') return;
     // The reader changes nothing, and has only one of its story's branches.
-    if (lessonRestrictions.getFileInReader()) return;
+    if (lessonRestrictions.getFileInReader() !== undefined) return;
     // The simulation worker holds the run's other branches. Saving before it has sent them would lose them.
     if (!runSerializer.hasAllBranches()) return;
     // A run that the user only watched must not replace the run that is already in storage.

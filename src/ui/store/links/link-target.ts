@@ -20,7 +20,7 @@ import { endsOnManualClock } from '../run/position.ts';
 import type { RunState } from '../run/state.ts';
 import { type StoredRun, toStoredRun } from '../run/stored-run.ts';
 import { FIRST_BRANCH } from '#history/branches/types.ts';
-import { countUserCommands, hasSteps, isWholeStory } from '../run/story.ts';
+import { countUserCommands, isWholeStory } from '../run/story.ts';
 import type { Scenarios } from '../scenarios/scenarios.ts';
 import type { ViewState } from '../view/state.ts';
 import { loadLinkReader, loadRunEncoder } from './linked-state.ts';
@@ -126,7 +126,7 @@ export function createLinkResolver({
 
   /**
    * A story opens in the reader, unless its link asks for a moment or a view, or has more than the story's commands.
-   * Other steps do only if their link names a slide.
+   * Other runs do only if their link names a slide.
    */
   function toReaderOrPlayground(target: LinkTarget, hash: string, slide: number | undefined): LinkTarget {
     if (target.kind !== 'run') return target;
@@ -137,7 +137,7 @@ export function createLinkResolver({
     const wantsReader = isAtStart && (slide !== undefined || !environment.isEmbeddedPage());
     const isStory = !storedRun.showsText && isWholeStory(storedRun);
     if (wantsReader && isStory) return toReader(target, hash);
-    const asksForSlides = isAtStart && slide !== undefined && !storedRun.showsText && hasSteps(run);
+    const asksForSlides = isAtStart && slide !== undefined && !storedRun.showsText && run.commands.length > 0;
     if (!asksForSlides) return withSavedExtras(target, previousRun);
     // Without a text, the slides are made from the whole run, and not only from the library's scenario.
     const source = { name: '', title: '', story: [], commands: [], ...scenario, text: '' };

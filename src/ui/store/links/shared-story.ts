@@ -6,8 +6,10 @@ import { slideFieldsOf } from '#formats/scenario/slide-fields.ts';
 import type { StepCaption, StoryStep } from '#formats/scenario/types.ts';
 import type { StoredBranches } from '#history/index.ts';
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
+import { withoutDemoWrites } from '../run/demo-run.ts';
 import type { RunState } from '../run/state.ts';
 import { hasDivergedFromScenario, getCurrentStoryStepIndex, hasSteps } from '../run/story.ts';
+import { tellsTurningPoints } from '../scenarios/captions.ts';
 import type { ViewState } from '../view/state.ts';
 import { selectShowsSteps } from '../view/step-mode.ts';
 import { getScenarioStepsOnBranch, isScenarioUnchanged } from '#formats/scenario/story-on-branch.ts';
@@ -30,9 +32,14 @@ export function isSharedAsStory(state: State): boolean {
   return typeof story === 'string' ? isScenarioUnchanged(state) : story !== undefined;
 }
 
-/** Step by step shares its steps as slides, even if they are not a story with captions. */
-export const isSharedAsAutomaticSlides = (state: State & ViewState): boolean =>
-  selectShowsSteps(state) && state.run !== null && hasSteps(state.run) && !isSharedAsStory(state);
+/** A run in which the user has acted is shared as slides, even if it is not a story with captions. */
+export function isSharedAsAutomaticSlides(state: State & ViewState): boolean {
+  const { run, lesson } = state;
+  if (run === null || isSharedAsStory(state)) return false;
+  if (selectShowsSteps(state) && hasSteps(run)) return true;
+  const hasActed = withoutDemoWrites(run.commands).some(({ name }) => name !== 'setClock');
+  return hasActed && (lesson ? lesson.lesson.tellsTurningPoints === true : tellsTurningPoints(state));
+}
 
 /** Leaves out the captions of deleted steps, which the sender no longer sees. */
 export function getSharedCaptions({ scenario, run }: State, branches: StoredBranches | null): readonly StepCaption[] {

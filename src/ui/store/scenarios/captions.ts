@@ -1,5 +1,6 @@
 /** Which parts of the open run the author tells, and which are told automatically. */
-import { type Caption, isAutomaticStory } from '#formats/scenario/panel-choices.ts';
+import type { ExportedNote } from '#formats/scenario/exported-story.ts';
+import { allowsTurningPoints, type Caption, isAutomaticStory } from '#formats/scenario/panel-choices.ts';
 import type { PanelChoices } from '#formats/scenario/types.ts';
 import type { SlideChoices } from '#workers/simulation/story-text/types.ts';
 import type { RunState } from '../run/state.ts';
@@ -7,10 +8,23 @@ import { getScenarioStepsOnBranch, isScenarioUnchanged } from '#formats/scenario
 import type { ScenarioState } from './state.ts';
 
 /** A bookmark with a note counts as a caption. */
+export const bookmarkNotesOnBranch = (state: RunState): readonly ExportedNote[] =>
+  state.bookmarks.flatMap(({ branch, moment, note }) =>
+    branch === state.branch && note !== '' ? { moment, note, question: null } : [],
+  );
+
 export const captionsOnBranch = (state: RunState): readonly Caption[] => [
   ...getScenarioStepsOnBranch(state),
-  ...state.bookmarks.filter(({ branch, note }) => branch === state.branch && note !== ''),
+  ...bookmarkNotesOnBranch(state),
 ];
+
+/** Whether the slides are the run's turning points. A story with captions or marks has to say so, as released ones don't. */
+export function tellsTurningPoints(state: RunState): boolean {
+  const { scenario, recordedEnd } = state;
+  const { panels, otherCaptions = [] } = scenario ?? {};
+  const isUntold = getScenarioStepsOnBranch(state).length + otherCaptions.length === 0 && !panels?.marks.length;
+  return (isUntold || panels?.hasTurningPoints === true) && allowsTurningPoints(scenario ?? {}, recordedEnd);
+}
 
 /** Returns the number of events after which the panels are automatic. A reader's own steps after a story always are. */
 function automaticPanelsStart(state: RunState): number {
@@ -33,6 +47,7 @@ export function uncaptionedChoices(state: RunState): SlideChoices | null {
 /** Returns the choices with which the story keeps its present panels once the user has edited it. */
 export function panelsToKeep(state: RunState & ScenarioState): PanelChoices | undefined {
   const panels = state.scenario?.panels;
+  if (tellsTurningPoints(state)) return { isAutomatic: true, hasTurningPoints: true, marks: panels?.marks ?? [] };
   const start = automaticPanelsStart(state);
   const toldRows = state.stepRows.filter(({ end }) => start > 0 && end.events <= start);
   // Only a step can be unmarked.

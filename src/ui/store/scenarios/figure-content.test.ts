@@ -58,7 +58,7 @@ test('only `begin` changes the number of slides', async () => {
   expect(await notesOf(await open(`${START}write: A appends.`))).toEqual(['A appends.']);
   expect(await notesOf(await open(`${START}write\nreplicate\nbegin\ncrash A`))).toEqual([
     'The starting state.',
-    'The cluster has no leader.',
+    'Its heartbeats stop, and it keeps only what it has written to disk.',
   ]);
 });
 

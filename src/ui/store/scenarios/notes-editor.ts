@@ -11,7 +11,7 @@ import { getScenarioStepsOnBranch } from '#formats/scenario/story-on-branch.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import { selectShowsSteps } from '../view/step-mode.ts';
-import { panelsToKeep } from './captions.ts';
+import { panelsToKeep, tellsTurningPoints } from './captions.ts';
 import type { ScenarioState } from './state.ts';
 import { scenarioText } from './text.ts';
 
@@ -67,8 +67,8 @@ export function createNotesEditor({ store, notices, session, playback, unsavedRu
     const state = getState();
     if (state.run === null) return;
     const branchStory = getScenarioStepsOnBranch(state);
-    // Live has no way to unmark a panel, so there the notes are the whole story.
-    const panels = selectShowsSteps(state) ? panelsToKeep(state) : undefined;
+    // Live has no way to unmark a panel, so there a written story gets no automatic ones.
+    const panels = selectShowsSteps(state) || tellsTurningPoints(state) ? panelsToKeep(state) : undefined;
     setState({ scenario: { ...toEditedScenario(state, change(branchStory)), ...(panels && { panels }), ...fields } });
     const previousScenario = state.scenario;
     // A scenario without a name isn't in the library, so its dropped steps can't be reloaded from there.
@@ -132,9 +132,9 @@ export function createNotesEditor({ store, notices, session, playback, unsavedRu
     setScenarioTitle: (title: string): void => editStory((story) => story, { title }),
     /** Says whether a step is a slide and a panel while it has no caption. */
     markPanel(stepId: number, isPanel: boolean): void {
-      const { isAutomatic = false, marks = [] } = panelsToKeep(getState()) ?? {};
-      const otherMarks = marks.filter((mark) => mark.stepId !== stepId);
-      editStory((story) => story, { panels: { isAutomatic, marks: [...otherMarks, { stepId, isPanel }] } });
+      const panels = panelsToKeep(getState()) ?? { isAutomatic: false, marks: [] };
+      const otherMarks = panels.marks.filter((mark) => mark.stepId !== stepId);
+      editStory((story) => story, { panels: { ...panels, marks: [...otherMarks, { stepId, isPanel }] } });
     },
   };
 }

@@ -23,7 +23,8 @@ export async function addOtherEndings(
   text: string,
   session: Pick<WorkerSession, 'request'>,
 ): Promise<ToldStory> {
-  const all = (await session.request({ type: 'playEndings', text }))?.value;
+  const { tellsTurningPoints = false } = lesson;
+  const all = (await session.request({ type: 'playEndings', text, tellsTurningPoints }))?.value;
   if (all === undefined) return { ok: false, problem: scenarioText.noWorker };
   const first = all.find(({ result }) => deepEqual(commandsOf(result.run), commandsOf(shown.result.run)));
   if (first === undefined) return { ok: true, lesson };
@@ -39,7 +40,7 @@ export async function addOtherEndings(
   const steps = [...endings].flatMap(([name, ending]) => stepsOf(ending, name, ending === first ? '' : notice, shown));
   return {
     ok: true,
-    lesson: { ...lesson, textWithEndings: text, runs: { ...lesson.runs, ...runs }, steps: [...lesson.steps, ...steps] },
+    lesson: { ...lesson, storyFile: text, runs: { ...lesson.runs, ...runs }, steps: [...lesson.steps, ...steps] },
     endings,
   };
 }

@@ -6,6 +6,7 @@ export const scenarioText = {
   notesOnOtherBranch: 'The notes and questions that you wrote on another branch do not apply to this branch.',
   restore: 'Restore',
   notAScenario: (problem: string) => `It doesn’t fit in a scenario file. ${problem}`,
+  tooLongForSlides: 'It is too long, so it opens in the Playground.',
   tooLongToReplay: 'It is too long to be replayed up to its last caption.',
   anotherEnding: (sharedSlideCount: number) =>
     `Another ending, ${sharedSlideCount === 0 ? 'from the start' : `after slide ${sharedSlideCount}`}`,

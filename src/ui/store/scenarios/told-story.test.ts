@@ -32,9 +32,13 @@ test('a run without captions is told in its order, with each cause before its ef
   const page = await open(['elect S1', 'write', 'crash S1', 'elect S2', 'write', 'restart S1', 'replicate']);
   expect(await notesOf(page)).toMatchInlineSnapshot(`
     [
-      "S1 wins the election. S1 appends x=1 as entry 1.",
-      "S2 wins the election. S1 crashes, and S2 wins term 2 with a vote from S3. Then S2 appends x=2 as entry 1.",
-      "S1 deletes x=1. S1 restarts as a follower in term 1 with a log that ends at index 1 and deletes x=1, and S1 and S3 store x=2. S2 is the leader of term 2.",
+      "S1 wins the election. It gets 3 of 3 votes and needs 2, so it leads term 1.",
+      "S1 appends x=1. No other server has x=1 yet.",
+      "The leader S1 crashes. Its heartbeats stop, and it keeps only what it has written to disk.",
+      "S2 wins the election. S2 timed out after the leader S1 crashed. S2 leads term 2 with the vote of S3.",
+      "S2 appends x=2. No other server has x=2 yet.",
+      "S1 restarts. It comes back as a follower, with the term, vote and log from its disk.",
+      "S1 deletes x=1. It was never committed, and conflicts with leader S2’s log. x=2 is committed.",
     ]
   `);
 });
@@ -49,7 +53,7 @@ test('a Live run is told from its actions and what followed them', async () => {
     { clock: undefined },
   );
   const text = (await notesOf(page)).join(' ');
-  expect(text).toMatch(/S1 wins the election.* is isolated.*wins term \d.*The network heals\./);
+  expect(text).toMatch(/S1 wins the election.* is isolated.*leads term \d.*The network heals\./);
   expect(text).not.toContain('You');
 });
 
@@ -68,8 +72,8 @@ test('captions are the whole story, until a reader adds steps to it', async () =
   await flushPromises();
   expect(await notesOf(page)).toEqual([
     'Mine.',
-    'S1 appends x=1 as entry 1. S1 is the leader of term 1.',
-    'S2 crashes. S1 is the leader of term 1.',
+    'S1 appends x=1. No other server has x=1 yet.',
+    'S2 crashes. It stops responding, and keeps only what it has written to disk.',
   ]);
 });
 

@@ -1,14 +1,19 @@
 /** The story that Share and Present tell about the open run. This module loads on demand. */
 import { lessonFromScenario } from '#content/lessons/from-scenario.ts';
+import { stepMarker } from '#content/lessons/step-marker.ts';
 import type { Lesson } from '#content/lessons/types.ts';
+import { isEndingName } from '#formats/scenario/endings.ts';
+import { panelsToStore } from '#formats/scenario/exported-story.ts';
+import { readMetadata } from '#formats/scenario/metadata.ts';
 import { isBefore } from '#history/record/moment.ts';
 import type { ParseResult } from '#sim/util/validation.ts';
-import type { PlayedEnding } from '#workers/simulation/story-text/types.ts';
+import type { PlayedEnding, TurningStory } from '#workers/simulation/story-text/types.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
-import { captionsOnBranch, uncaptionedChoices } from './captions.ts';
+import { captionsOnBranch, tellsTurningPoints, uncaptionedChoices } from './captions.ts';
 import type { Scenarios } from './scenarios.ts';
 import { scenarioText } from './text.ts';
+import { loadTurningStory } from './turning-story.ts';
 import { runTitle } from '#narration/state/run-title.ts';
 
 export interface TellingDependencies {
@@ -23,8 +28,49 @@ export type ToldStory = ParseResult<{
   readonly endings?: ReadonlyMap<string, PlayedEnding>;
 }>;
 
-/** Returns the current branch's captions and other panels as a lesson, followed by those of the other endings. */
-export async function loadToldStory(state: RunState, { session, scenarios }: TellingDependencies): Promise<ToldStory> {
+/** Returns the current branch's slides as a lesson, followed by those of the other endings. */
+export async function loadToldStory(state: RunState, dependencies: TellingDependencies): Promise<ToldStory> {
+  if (!tellsTurningPoints(state)) return loadPanelStory(state, dependencies);
+  const told = await loadTurningStory(state, dependencies.session);
+  if (told === undefined) return { ok: false, problem: scenarioText.noWorker };
+  // An embed or a link may ask for the slides of a run that has no turning point.
+  return told.story.length === 0 ? loadPanelStory(state, dependencies) : toTurningLesson(told, state, dependencies);
+}
+
+/** The lesson has the run itself, so that a link's first picture needs no code for scenario files. */
+async function toTurningLesson(
+  { story, title: mainPoint }: TurningStory,
+  state: RunState,
+  { session, scenarios }: TellingDependencies,
+): Promise<ToldStory> {
+  const { scenario, recordedEnd: end, branches } = state;
+  const run = state.run!;
+  const title = scenario?.title || mainPoint || runTitle(state);
+  const metadata = { ...readMetadata({ title }), isUsersOwn: true };
+  const markers = { ...Object.fromEntries(story.map(({ moment }, i) => [stepMarker(i), moment])), end };
+  const lesson: Lesson = {
+    ...lessonFromScenario(metadata, '', { run, story, markers: {}, end })!,
+    runs: { scenario: { title, serverNames: scenario?.serverNames, run, markers } },
+    tellsTurningPoints: true,
+  };
+  const isOnlyRun =
+    captionsOnBranch(state).length === 0 &&
+    panelsToStore(scenario) === undefined &&
+    scenario?.typedText === undefined &&
+    !branches.some(({ name }) => isEndingName(name));
+  if (isOnlyRun) return { ok: true, lesson };
+  const storyFile = await scenarios.actions.fetchScenarioText(title);
+  if (branches.length < 2) return { ok: true, lesson: { ...lesson, storyFile } };
+  const { addOtherEndings } = await import('./other-endings.ts');
+  // The endings are played from the file, whose steps can have other times than those of the open run.
+  const shown = await scenarios.load({ text: await scenarios.actions.fetchScenarioText(title, []) });
+  return shown
+    ? addOtherEndings({ ...lesson, storyFile }, shown, storyFile, session)
+    : { ok: true, lesson: { ...lesson, storyFile } };
+}
+
+/** Like `loadToldStory`, but the slides are always the panels of the figure. */
+export async function loadPanelStory(state: RunState, { session, scenarios }: TellingDependencies): Promise<ToldStory> {
   const { scenario } = state;
   const choices = uncaptionedChoices(state);
   const notes = choices ? (await session.request({ type: 'getAutomaticSlides', ...choices }))?.value : [];

@@ -3,10 +3,17 @@ import { crash, elect, replicate, restart, WRITE } from '#history/testing/steps.
 import { openLinkOf, reload, settle, take } from '../testing/steps.ts';
 import { startTestStore, type TestStore } from '../testing/test-store.ts';
 
-/** The steps have the ids 1 to 7, and the automatic panels end at 2, 5 and 7. */
+/** The steps have the ids 1 to 7, and the automatic panels end at 2, 5 and 7. With `figure`, those are the slides. */
 async function build(): Promise<TestStore> {
-  const page = await startTestStore();
-  await page.actions.startSteps();
+  const page = await openFile(
+    JSON.stringify({
+      raftarium: 1,
+      title: 'T',
+      figure: 'sequence',
+      cluster: { clock: 'steps', noop: false },
+      steps: [],
+    }),
+  );
   for (const step of [elect(1), WRITE, crash(1), elect(2), WRITE, restart(1), replicate()]) await take(page, step);
   return page;
 }
@@ -49,17 +56,17 @@ test('a marked step divides its panel, and an unmarked one joins it with the nex
   expect(await headlinesOf(page)).toEqual(['S1 wins the election', 'S2 wins the election', 'S1 deletes x=1']);
   page.actions.markPanel(1, true);
   page.actions.markPanel(5, false);
-  expect(await headlinesOf(page)).toEqual(['S1 wins the election', 'S1 appends x=1 as entry 1', 'S1 deletes x=1']);
-  expect((await textsOf(page))[2]).toMatch(/^S1 crashes/);
+  expect(await headlinesOf(page)).toEqual(['S1 wins the election', 'S1 appends x=1', 'S1 deletes x=1']);
+  expect((await textsOf(page))[2]).toContain('S1 crashes');
 });
 
 test('a panel without a caption follows an edit, and the mark of a deleted step passes to no other', async () => {
   const author = await build();
   author.actions.markPanel(1, true);
   author.actions.markPanel(7, false);
-  expect((await textsOf(author))[2]).toContain('S5');
+  expect((await textsOf(author))[2]).toContain('of 5 votes');
   await settle(author.actions.changeStart({ servers: 3 }));
-  expect((await textsOf(author))[2]).not.toContain('S5');
+  expect((await textsOf(author))[2]).toContain('of 3 votes');
   await settle(author.actions.deleteStep(7, false));
   const page = await reload(author);
   await take(page, replicate());

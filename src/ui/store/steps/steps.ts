@@ -1,5 +1,4 @@
 /** Step by step: the mode, the Steps list and its edits. `commands.ts` takes the steps. */
-import type { StoryStep } from '#formats/scenario/types.ts';
 import { defaultRun } from '#sim/index.ts';
 import type { UnparsedStep } from '#sim/steps/definitions.ts';
 import type { ExampleId } from '#sim/steps/examples.ts';
@@ -18,6 +17,7 @@ import type { OpenScenario } from '../run/state.ts';
 import { toStoredRun } from '../run/stored-run.ts';
 import { toEditedScenario } from '../scenarios/notes-editor.ts';
 import type { UncaptionedPanel } from '#figures/story/uncaptioned-panels.ts';
+import type { StoryStep } from '#formats/scenario/types.ts';
 import type { SliceStore } from '../slice.ts';
 import type { State } from '../state.ts';
 import { storeText } from '../text.ts';
@@ -252,6 +252,8 @@ export function createSteps({
     },
     fetchUncaptionedPanels: async (): Promise<readonly UncaptionedPanel[]> =>
       (await import('../scenarios/uncaptioned-panels.ts')).loadUncaptionedPanels(getState(), session),
+    fetchTurningSlides: async (): Promise<readonly StoryStep[]> =>
+      (await (await import('../scenarios/turning-story.ts')).loadTurningStory(getState(), session))?.story ?? [],
     fetchPreviewedView: async (preview: UnparsedStep): Promise<StepView | null> =>
       (await session.request({ type: 'getStepView', since: Infinity, preview }))?.value ?? null,
     fetchStepPreviews: async (steps: readonly UnparsedStep[]): Promise<readonly StepPreview[] | null> =>

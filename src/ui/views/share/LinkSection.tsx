@@ -3,7 +3,7 @@ import { MAX_TITLE_LENGTH } from '#formats/link/payload/title.ts';
 import { isScenarioUnchanged } from '#formats/scenario/story-on-branch.ts';
 import { Button } from '#ui/kit/controls/index.ts';
 import { formatClock } from '#narration/core/numbers.ts';
-import { actions, type LinkStart, selectShowsSteps, type ShareLink, useStore } from '#ui/store/index.ts';
+import { actions, type LinkStart, type ShareLink, useStore } from '#ui/store/index.ts';
 import { markInitialFocus } from '#ui/kit/focus/initial-focus.ts';
 import { useCopy } from '#ui/hooks/use-copy.ts';
 import { isMac } from '#ui/kit/platform.ts';
@@ -88,9 +88,9 @@ function TargetOption({ target, isForEmbed }: { readonly target: LinkStart; read
   return <option value={target}>{shareText.targets[name](clock)}</option>;
 }
 
-/** Asks for the title of a run from Step by step. A built-in scenario keeps its own, unless the user has changed it. */
-export function TitleSection(): ReactNode {
-  const isOwn = useStore((state) => selectShowsSteps(state) && !(state.scenario?.name && isScenarioUnchanged(state)));
+/** Asks for the run's title. A built-in scenario keeps its own, unless the user has changed it. */
+export function TitleSection({ defaultTitle }: { readonly defaultTitle: string | undefined }): ReactNode {
+  const isOwn = useStore((state) => state.lesson === null && !(state.scenario?.name && isScenarioUnchanged(state)));
   const title = useStore((state) => state.scenario?.title ?? '');
   return (
     isOwn && (
@@ -99,7 +99,7 @@ export function TitleSection(): ReactNode {
         <input
           className={styles.title}
           value={title}
-          placeholder={shareText.titleHint}
+          placeholder={defaultTitle ?? shareText.titleHint}
           maxLength={MAX_TITLE_LENGTH}
           onChange={({ currentTarget }) => actions.setScenarioTitle(currentTarget.value)}
         />

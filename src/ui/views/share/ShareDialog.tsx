@@ -17,7 +17,7 @@ import { captionsOnBranch } from '#ui/store/scenarios/captions.ts';
 import { embedCode, embedUrl, markdownLink, selectEmbedView } from '#ui/components/sharing/embed-code.ts';
 import { ExportSection } from './ExportSection.tsx';
 import { FigureOptions } from './FigureOptions.tsx';
-import { linkTargetsIn, linkTitle, namedTarget, opensWithoutSlides } from './link-targets.ts';
+import { defaultLinkTarget, linkTitle, namedTarget, opensWithoutSlides } from './link-targets.ts';
 import { BaseUrlSection, CopyFeedback, LinkNote, LinkTargetPicker, SendButton, TitleSection } from './LinkSection.tsx';
 import { MarkdownPreview } from './MarkdownPreview.tsx';
 import { OutdatedCaptions } from './OutdatedCaptions.tsx';
@@ -53,22 +53,28 @@ const ICONS: Readonly<Record<Output, ComponentType>> = {
 export function ShareDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
   const [output, setOutput] = useState<Output>(() => (useStore.getState().dialog === 'export' ? 'figure' : 'link'));
   const [chosenTarget, setOpensAt] = useState<LinkStart | null>(null);
-  const opensAt = useStore((state) => chosenTarget ?? linkTargetsIn(state, output === 'embed')[0]!);
-  const linkOpensAt = useStore((state) => namedTarget(state, chosenTarget ?? linkTargetsIn(state)[0]!));
+  const story = useStory();
+  const opensAt = useStore((state) => chosenTarget ?? defaultLinkTarget(state, story?.lesson, output === 'embed'));
+  const linkOpensAt = useStore((state) => namedTarget(state, chosenTarget ?? defaultLinkTarget(state, story?.lesson)));
   const opensPlayground = useStore((state) => opensWithoutSlides(state, opensAt, output === 'embed'));
   const hasSlidesOnlyInEmbed = useStore((state) => !opensPlayground && opensWithoutSlides(state, opensAt, false));
   const currentTime = useStore((state) => state.currentTime);
   const linkState = useShareLink(opensAt);
   const { url, link } = linkState;
-  const story = useStory();
   const [chosenPosition, setPosition] = useState<number | null>(null);
   const lessonStep = useStore((state) => state.lesson?.position.step ?? 0);
   const position = chosenPosition ?? Math.max(0, story?.panels.findIndex(({ step }) => step === lessonStep) ?? 0);
   const figureState = useFigure(story, position, output === 'figure');
   const job = useExportJob();
+  const titleOfSlides =
+    story?.lesson?.tellsTurningPoints && !opensPlayground && opensAt !== 'question' && opensAt !== 'withoutCommands'
+      ? story.title
+      : undefined;
   // A link without commands opens a new cluster instead of this run.
   const title = useStore((state) =>
-    opensAt === 'withoutCommands' ? clusterTitle(state.serverCount) : linkTitle(state, opensAt) || runTitle(state),
+    opensAt === 'withoutCommands'
+      ? clusterTitle(state.serverCount)
+      : linkTitle(state, opensAt) || titleOfSlides || runTitle(state),
   );
   const embedView = useStore(selectEmbedView);
   const view = opensAt === 'start' && story?.lesson ? embedView : null;
@@ -153,7 +159,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
               row('qrCode', details.qrCode, <FullScreenButton link={url} opensAt={opensAt} />)}
           </ul>
           <div className={styles.options}>
-            {showsLink && <TitleSection />}
+            {showsLink && <TitleSection defaultTitle={titleOfSlides} />}
             {showsLink && <LinkTargetPicker opensAt={opensAt} onOpensAt={setOpensAt} isForEmbed={output === 'embed'} />}
             {(output === 'link' || output === 'embed') && (
               <div className="control-row">
@@ -183,7 +189,6 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
               </p>
             )}
             {output === 'link' && <LinkNote opensAt={opensAt} linkState={linkState} />}
-            {output === 'link' && opensAt === 'moment' && <StateHash />}
             {output === 'figure' && <FigureOptions state={figureState} position={position} />}
             {!showsLink && !isMoreOpen && story && <StoryNotes story={story} />}
             <ExportStatus {...job.state} />
@@ -196,6 +201,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
             <div className={styles.more}>
               <ExportSection />
               <BaseUrlSection link={link} onChanged={linkState.rebuild} />
+              <StateHash />
             </div>
           ) : output === 'markdown' ? (
             <MarkdownPreview />
@@ -263,7 +269,17 @@ function StoryNotes({ story }: { readonly story: SlideStory }): ReactNode {
     <>
       {!isLesson && (
         <p className={shared.note}>
-          {shareText.storySource[!story.lesson ? 'none' : isAutomatic ? 'chosen' : 'captions']}
+          {
+            shareText.storySource[
+              !story.lesson
+                ? 'none'
+                : story.lesson.tellsTurningPoints
+                  ? 'turningPoints'
+                  : isAutomatic
+                    ? 'chosen'
+                    : 'captions'
+            ]
+          }
         </p>
       )}
       <p className={shared.note}>{scriptWarning}</p>

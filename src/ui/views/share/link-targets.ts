@@ -1,4 +1,5 @@
 /** Decides where a shared link can open the run (its targets), and which of these the large QR code uses. */
+import type { Lesson } from '#content/lessons/types.ts';
 import { type LinkStart, countUserCommands, type State } from '#ui/store/index.ts';
 import { opensAtCaption } from '#ui/store/links/link-target.ts';
 import {
@@ -8,6 +9,7 @@ import {
   isSharedAsStory,
 } from '#ui/store/links/shared-story.ts';
 import { getScenarioStepsOnBranch, isAtStartOrStoryStep } from '#formats/scenario/story-on-branch.ts';
+import { tellsTurningPoints } from '#ui/store/scenarios/captions.ts';
 import { selectShowsSteps } from '#ui/store/view/step-mode.ts';
 import { toViewParams } from '#ui/store/links/view-params.ts';
 
@@ -37,6 +39,14 @@ export function linkTargetsIn(state: State, isForEmbed = false): readonly LinkSt
   return lesson === null && (isBuiltIn || hasUserCommands) ? QUESTION_TARGETS : QUESTION_FIRST_TARGETS;
 }
 
+/** A run with nothing to tell opens at this moment. `slides` is undefined until the worker has told the run. */
+export function defaultLinkTarget(state: State, slides: Lesson | null | undefined, isForEmbed = false): LinkStart {
+  const hasNothingToTell = slides === null || (slides && tellsTurningPoints(state) && !slides.tellsTurningPoints);
+  return hasNothingToTell && !isForEmbed && isSharedAsAutomaticSlides(state)
+    ? 'moment'
+    : linkTargetsIn(state, isForEmbed)[0]!;
+}
+
 /** Whether a link to the run's start opens slides, and not the Playground. */
 const startsInReader = (state: State): boolean =>
   state.lesson?.reader !== undefined || isSharedAsStory(state) || isSharedAsAutomaticSlides(state);
@@ -52,9 +62,10 @@ export function opensWithoutSlides(state: State, opensAt: LinkStart, isForEmbed:
   return !isAtSlide || viewState.view !== undefined;
 }
 
-/** In Step by step, a target is named after the screen that it opens, because the clock says little there. */
+/** In Step by step and among turning points, a target is named after the screen that it opens. */
 export function namedTarget(state: State, target: LinkStart, isForEmbed = false): NamedTarget {
-  if (!selectShowsSteps(state) || (target !== 'start' && target !== 'moment')) return target;
+  const namesScreen = selectShowsSteps(state) || (!state.lesson && tellsTurningPoints(state) && startsInReader(state));
+  if (!namesScreen || (target !== 'start' && target !== 'moment')) return target;
   const opensSlides = !opensWithoutSlides(state, target, isForEmbed);
   if (target === 'start') return opensSlides ? 'firstSlide' : target;
   return opensSlides ? 'slide' : isForEmbed ? target : 'playground';

@@ -91,6 +91,8 @@ export const shareText = {
   showStep: 'Show step',
   storySource: {
     captions: 'Each step that has a caption or is marked as a panel ends a slide and a part of the figure.',
+    turningPoints:
+      'The slides are the run’s turning points, and the figure has all of its actions. A caption replaces a slide’s text, or adds a slide.',
     chosen:
       'The steps are grouped into slides and panels for you. In the Steps list, add a caption to change a panel’s words, or mark and unmark panels.',
     none: 'This run has no slides, because nothing has happened in it yet or it is very long. Add captions to make some.',
@@ -210,5 +212,5 @@ export const shareText = {
 
   otherWaysToShare: 'Other ways to share',
 
-  stateHash: (hash: string) => `State hash: ${hash}. Everyone who opens this link sees the same run.`,
+  stateHash: (hash: string) => `State hash: ${hash}. Everyone who opens a link to this moment gets the same hash.`,
 } as const;

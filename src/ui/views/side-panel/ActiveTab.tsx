@@ -11,7 +11,11 @@ const SettingsTab = lazyComponent(async () => (await import('./settings/Settings
 const LiveStepList = lazyComponent(async () => (await import('../step-by-step/list/LiveStepList.tsx')).LiveStepList);
 
 function DetailsWithNotes() {
-  const hasList = useStore((state) => (state.scenario !== null || state.isNotesEditorOpen) && !selectShowsSteps(state));
+  const hasList = useStore(
+    (state) =>
+      Boolean(state.scenario?.title || state.scenario?.story.length || state.isNotesEditorOpen) &&
+      !selectShowsSteps(state),
+  );
   return (
     <DetailsTab>
       <QuizCaption />

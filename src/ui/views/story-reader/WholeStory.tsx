@@ -1,4 +1,4 @@
-/** The page after a story's last slide: the story's figure, as Share exports it. This module loads on demand. */
+/** The page after a story's last slide: its turning points, or its figure as Share exports it. This module loads on demand. */
 import { type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
 import { startLesson } from '#content/lessons/player.ts';
 import type { RealBug } from '#content/real-bugs/index.ts';
@@ -25,14 +25,15 @@ import { Viewer } from '#ui/components/viewer/Viewer.tsx';
 import { useSize } from '#ui/hooks/use-size.ts';
 import { Button, ToggleGroup } from '#ui/kit/controls/index.ts';
 import { asTyped } from '#ui/kit/jsx/shown-text.ts';
-import { type OpenLesson, useStore } from '#ui/store/index.ts';
+import { actions, type OpenLesson, useStore } from '#ui/store/index.ts';
 import styles from './reader.module.css';
 import { playTo } from './navigation.ts';
+import { SlideList } from './SlideList.tsx';
 import { readerText } from './text.ts';
 import { useRealBug } from './use-real-bug.ts';
 import ownStyles from './WholeStory.module.css';
 
-type Kind = keyof typeof readerText.figureKinds;
+type Kind = keyof typeof readerText.figureKinds | 'slides';
 
 interface Props {
   readonly story: OpenLesson;
@@ -40,6 +41,7 @@ interface Props {
 }
 
 const KINDS = (['story', 'pair'] as const).map((value) => ({ value, label: readerText.figureKinds[value] }));
+const VIEWS = (['slides', 'story'] as const).map((value) => ({ value, label: readerText.views[value] }));
 
 export function WholeStory({ story, onClose }: Props): ReactNode {
   const { lesson, position, reader } = story;
@@ -49,8 +51,11 @@ export function WholeStory({ story, onClose }: Props): ReactNode {
   const bug = useRealBug(story);
   // A real bug's slides have shown the run without the rule, so its story ends with the comparison.
   const [chosenKind, setKind] = useState<Kind>();
-  const kind = chosenKind ?? (bug || (scenario.figure === 'pair' && hasRuleOff) ? 'pair' : 'story');
-  const [figure] = useAsyncResult(useCallback(() => fetchStaticFigure(lesson.title, kind), [lesson, kind]));
+  const listsSlides = lesson.tellsTurningPoints === true;
+  const kind =
+    chosenKind ?? (listsSlides ? 'slides' : bug || (scenario.figure === 'pair' && hasRuleOff) ? 'pair' : 'story');
+  const figureKind = kind === 'pair' ? kind : 'story';
+  const [figure] = useAsyncResult(useCallback(() => fetchStaticFigure(lesson.title, figureKind), [lesson, figureKind]));
   useViewedKind(figure?.choice?.kind);
   const hasUntoldBranches =
     scenario.text === '' && ((branches as StoredBranches | null)?.list.length ?? 1) > 1 + reader!.endingSources.size;
@@ -64,12 +69,23 @@ export function WholeStory({ story, onClose }: Props): ReactNode {
     onClose();
     playTo(startLesson(lesson));
   }
+  function openSlide(step: number): void {
+    if (step === position.step) onClose();
+    else actions.goToLessonStep(step);
+  }
   return (
     <Viewer
+      hasTextAbove={listsSlides}
       headline={readerText.wholeStory}
       textKey=""
       textRoom={bug || hasRuleOff ? 'caption' : 'line'}
-      picture={<FittedFigure key={kind} figure={figure} />}
+      picture={
+        kind === 'slides' ? (
+          <SlideList story={story} onChoose={openSlide} />
+        ) : (
+          <FittedFigure key={kind} figure={figure} />
+        )
+      }
       tools={
         <Button unavailable={!figure?.choice} onClick={() => void job.start(() => save(figure!))}>
           {readerText.saveFigure}
@@ -77,14 +93,18 @@ export function WholeStory({ story, onClose }: Props): ReactNode {
       }
       replay={{ label: viewerText.replay, name: readerText.replayStory, run: replay }}
       back={{ name: readerText.backToSlide(position.step + 1), run: onClose }}
-      next={{ label: viewerText.next, run: null }}
+      next={
+        listsSlides
+          ? { label: viewerText.tryIt, run: () => actions.startDetour('run') }
+          : { label: viewerText.next, run: null }
+      }
     >
       <ExportStatus {...job.state} />
-      {hasRuleOff && (
-        <ToggleGroup
+      {(hasRuleOff || listsSlides) && (
+        <ToggleGroup<Kind>
           className={ownStyles.kinds}
-          label={readerText.figureKind}
-          choices={KINDS}
+          label={listsSlides ? readerText.view : readerText.figureKind}
+          choices={listsSlides ? [...VIEWS, ...KINDS.filter(({ value }) => hasRuleOff && value === 'pair')] : KINDS}
           value={kind}
           onChange={setKind}
         />

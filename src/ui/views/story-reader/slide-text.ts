@@ -17,7 +17,7 @@ export function readerTextOf(lesson: Lesson, slide: Slide): Pick<Slide, 'headlin
     return { headline, caption: notes.startsWith(`${headline}.`) ? notes.slice(headline.length + 1).trim() : notes };
   }
   const note = withoutRuleIds(`${fullTextOf(lesson, slide)} ${slide.part === undefined ? introduction : ''}`.trim());
-  if (headline === title)
+  if (headline === title && !slide.hasOwnHeadline)
     return note === '' && question
       ? { headline: question.text, caption: '' }
       : splitAfterFirstSentence(note, title || `Slide ${slide.step + 1}`, MAX_HEADLINE_LENGTH);

@@ -13,6 +13,9 @@ export const readerText = {
   saveFigure: 'Save figure',
   figureKind: 'Figure',
   figureKinds: { story: 'The story', pair: 'Without and with the rule' },
+  allSlides: 'All slides',
+  view: 'View',
+  views: { slides: 'Slides', story: 'Figure' },
   realBug: {
     introduction: 'Whole story says how our model differs from the real system.',
     whatWentWrong: (implementation: string) => `What went wrong in ${implementation}`,

@@ -2,6 +2,7 @@
 import { readPlainScenario } from '#formats/scenario/file/plain-reader.ts';
 import type { ReadScenarioResult } from '#formats/scenario/file/reader.ts';
 import { readMetadata } from '#formats/scenario/metadata.ts';
+import { asksForTurningPoints } from '#formats/scenario/panel-choices.ts';
 import { runAction } from '#formats/scenario/runner/actions.ts';
 import { runScript, type ScenarioWithHistory } from '#formats/scenario/runner/script.ts';
 import type { Scenario } from '#formats/scenario/types.ts';
@@ -41,14 +42,22 @@ export function createScenarioMethods({ historyOptions, startDeadline }: MethodC
         ...(parsed.scenario.fork && { firstEnding: await playFirstEnding(parsed.scenario) }),
       };
       if (result.panels === undefined && result.setupEnd === undefined) return played;
+      if (asksForTurningPoints(result)) {
+        const { turningStoryOfFile } = await importWhenAvailable(() => import('../story-text/turning-story.ts'));
+        return { ...played, toldStory: turningStoryOfFile({ result, history }) };
+      }
       const { storyWithAutomaticSlides } = await importWhenAvailable(() => import('../story-text/automatic-slides.ts'));
       return { ...played, toldStory: storyWithAutomaticSlides({ result, history }) };
     },
-    async playEndings({ text }) {
+    async playEndings({ text, tellsTurningPoints }) {
       const parsed = await read(text);
       if (!parsed.ok || parsed.scenario.fork === undefined) return [];
       const { listToldEndings } = await importWhenAvailable(() => import('../story-text/told-endings.ts'));
-      return listToldEndings(parsed.scenario, { ...historyOptions, isOutOfTime: startDeadline(MAX_REPLAY_MS) });
+      return listToldEndings(
+        parsed.scenario,
+        { ...historyOptions, isOutOfTime: startDeadline(MAX_REPLAY_MS) },
+        tellsTurningPoints,
+      );
     },
     async previewScenario({ text, labels: candidateStepLabels }) {
       const parsed = await read(text);

@@ -1,6 +1,10 @@
 /** The methods that supply scenes. A scene may include a second run for comparison. */
 import { branchById, type History, type Moment } from '#history/index.ts';
+import { advanceToMoment } from '#history/record/advance-to-moment.ts';
+import { forkHistory } from '#history/record/fork.ts';
+import { afterEvents } from '#history/record/moment.ts';
 import type { Run } from '#sim/index.ts';
+import { deepEqual } from '#sim/util/deep-equal.ts';
 import { importWhenAvailable } from '../../rpc/chunks.ts';
 import type { RpcMethods } from '../../rpc/server.ts';
 import type { SceneApi } from '../protocol.ts';
@@ -26,6 +30,20 @@ async function builderFor({ focus }: SceneQuery): Promise<typeof buildScene> {
 
 export function createSceneMethods(context: MethodContext): RpcMethods<SceneApi> {
   function replayToMoment(run: Run, { now, events }: Moment): History {
+    const open = context.session && currentHistory(context.session);
+    // The open run's checkpoints save each slide of a long run a replay from its start.
+    if (
+      open &&
+      open.segmentSize < events &&
+      events <= open.end.events &&
+      now <= open.end.now &&
+      deepEqual(open.end.run, run)
+    ) {
+      const fork = forkHistory(open, afterEvents(events));
+      fork.end.run = run;
+      advanceToMoment(fork, { now, events });
+      return fork;
+    }
     return openHistoryAt(run, { at: now, events }, context.startDeadline(MAX_REPLAY_MS), context.historyOptions);
   }
 

@@ -5,6 +5,7 @@ import { isStorableFocus } from '#formats/scenario/file/focus.ts';
 import { STORY_LIMITS } from '#formats/scenario/file/limits.ts';
 import type { RecordedNote, RunPosition, ScenarioRecording } from '#formats/scenario/file/recorder.ts';
 import { toStorableLine, withStorableTexts } from '#formats/scenario/file/storable-text.ts';
+import { panelSettingOf } from '#formats/scenario/panel-choices.ts';
 import { endMoment, type History, type Moment, worldAt } from '#history/index.ts';
 import { listActions } from '#history/steps/actions.ts';
 import { momentAfterAction } from '#history/record/action-extent.ts';
@@ -23,7 +24,7 @@ export function toRecording(history: History, params: ExportOptions): ScenarioRe
       recordNote(history, { ...note, moment }),
     ),
   );
-  const { isAutomatic = false, marks = [] } = params.panels ?? {};
+  const { marks = [] } = params.panels ?? {};
   // `end` is the world at the end of the branch. A branch is frozen while a lesson hides its later events.
   const { run, nextCommandIndex } = history.end;
   // If the branch is frozen, leave out the commands that are still hidden.
@@ -38,7 +39,7 @@ export function toRecording(history: History, params: ExportOptions): ScenarioRe
       endOfStep(stepId).map((moment) => positionOf(worldAt(history, moment))),
     ),
     notes,
-    hasAutomaticPanels: isAutomatic,
+    panelSetting: panelSettingOf(params.panels),
     panelMarks: marks.flatMap(({ stepId, isPanel }) =>
       endOfStep(stepId).map((moment) => ({ ...positionOf(worldAt(history, moment)), isPanel })),
     ),

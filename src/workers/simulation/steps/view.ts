@@ -5,7 +5,7 @@ import { currentMoment, type History, momentAfter, seek, worldAt } from '#histor
 import { forkHistory } from '#history/record/fork.ts';
 import { listActions } from '#history/steps/actions.ts';
 import { createIdleDropTest } from '#history/steps/idle-drops.ts';
-import { eventsBetween } from '#history/steps/rows.ts';
+import { eventsBetween } from '#history/record/replay.ts';
 import { oldestUnanswered } from '#sim/clients/client.ts';
 import { clientStatusOf, type Envelope, type SimEvent, type World } from '#sim/index.ts';
 import { delayedIdsOf, standingMessages } from '#sim/steps/messages.ts';

@@ -5,7 +5,7 @@ import { STORY_LIMITS } from '#formats/scenario/file/limits.ts';
 import { shownHistory, worldAt } from '#history/index.ts';
 import type { History } from '#history/record/history.ts';
 import { RUN_START } from '#history/record/moment.ts';
-import { eventsBetween } from '#history/steps/rows.ts';
+import { eventsBetween } from '#history/record/replay.ts';
 import { playRandomSteps } from '#history/testing/random-steps.ts';
 import { runScenarioWithHistory } from '#formats/scenario/runner/runner.ts';
 import { scenarioOf } from '#formats/scenario/notation/testing/stories.ts';

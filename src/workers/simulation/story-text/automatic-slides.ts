@@ -5,12 +5,9 @@ import { choosePanels, marksByEvents, withUncaptionedPanels } from '#figures/sto
 import type { ScenarioWithHistory } from '#formats/scenario/runner/script.ts';
 import type { StoryStep } from '#formats/scenario/types.ts';
 import type { ServerNames } from '#formats/server-names.ts';
-import { countClientsToCheck } from '#history/linearizability-check/client-count.ts';
-import { checkLinearizability } from '#history/linearizability-check/verdict.ts';
 import type { History } from '#history/record/history.ts';
 import { listStoryRows, stepEndsOf } from '#history/steps/story-rows.ts';
-import { toArray } from '#sim/index.ts';
-import { pageViewOf } from '#frame/page-view.ts';
+import { viewOf } from './cluster-view.ts';
 import type { AutomaticSlide, SlideChoices } from './types.ts';
 
 export function slideSourceOf(
@@ -21,15 +18,6 @@ export function slideSourceOf(
   const breaks = captions.map(({ moment }) => moment.events);
   return { history, rows: listStoryRows(history, breaks) ?? [], serverNames, viewOf };
 }
-
-const viewOf: SlideSource['viewOf'] = (history) => {
-  const clientCount = countClientsToCheck(history);
-  return {
-    ...pageViewOf(history.world),
-    violations: toArray(history.world.violations),
-    ...(clientCount > 0 && { linearizabilityVerdict: { ...checkLinearizability(history), clientCount } }),
-  };
-};
 
 /** Returns a file's captions and its other slides. */
 export function storyWithAutomaticSlides({

@@ -1,6 +1,7 @@
 /** Plays a story's alternative endings, and joins them as the branches of one run. This module loads on demand. */
 import { endingName, endingsOf } from '#formats/scenario/endings.ts';
 import { checkSubjectsOn, type FigureContent, hasSubjects } from '#formats/scenario/figure-content.ts';
+import { panelChoicesOf } from '#formats/scenario/panel-choices.ts';
 import type { ScenarioRunOptions } from '#formats/scenario/runner/run-state.ts';
 import { runScenarioWithHistory } from '#formats/scenario/runner/runner.ts';
 import type { ScenarioWithHistory } from '#formats/scenario/runner/script.ts';
@@ -44,7 +45,6 @@ export function joinAsBranches(scenario: Scenario, played: readonly ScenarioWith
   const list = endings.map(({ result }, position) => toBranch(result, position, fork, sharedCount));
   const allMarks = endings.flatMap(({ result }) => result.panels?.marks ?? []);
   const marks = [...new Map(allMarks.map((mark) => [mark.stepId, mark])).values()];
-  const isAutomatic = scenario.hasAutomaticPanels === true;
   const showMarks = endings.flatMap(({ result }, position) =>
     (result.figureContent?.marks ?? []).filter(({ stepId }) => position === 0 || stepId > sharedCount),
   );
@@ -62,7 +62,7 @@ export function joinAsBranches(scenario: Scenario, played: readonly ScenarioWith
     result: {
       ...result,
       ...(Object.keys(ofAllEndings).length > 0 && { figureContent: { ...result.figureContent, ...ofAllEndings } }),
-      ...(marks.length > 0 && { panels: { isAutomatic, marks } }),
+      ...(marks.length > 0 && { panels: { ...panelChoicesOf(scenario.panelSetting), marks } }),
     },
     stepEnds,
     branches: { list, shownId: FIRST_BRANCH + position, nextId: FIRST_BRANCH + list.length },

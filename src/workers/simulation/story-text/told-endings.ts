@@ -1,5 +1,6 @@
 /** Finds the panels of each of a story's alternative endings. This module loads on demand. */
 import { withAutomaticText } from '#figures/story/automatic-slides.ts';
+import { tellSection } from '#figures/story/turning-slides.ts';
 import { withUncaptionedPanels } from '#figures/story/uncaptioned-panels.ts';
 import { endingsOf } from '#formats/scenario/endings.ts';
 import type { ScenarioRunOptions } from '#formats/scenario/runner/run-state.ts';
@@ -7,9 +8,14 @@ import { runScenarioWithHistory } from '#formats/scenario/runner/runner.ts';
 import type { Scenario } from '#formats/scenario/types.ts';
 import { slideSourceOf } from './automatic-slides.ts';
 import { joinAsBranches } from './endings.ts';
+import { turningStoryOfFile } from './turning-story.ts';
 import type { ToldEnding } from './types.ts';
 
-export function listToldEndings(scenario: Scenario, options: ScenarioRunOptions): readonly ToldEnding[] {
+export function listToldEndings(
+  scenario: Scenario,
+  options: ScenarioRunOptions,
+  tellsTurningPoints = false,
+): readonly ToldEnding[] {
   const played = endingsOf(scenario).map((ending) => runScenarioWithHistory(ending, options));
   if (played.length < 2) return [];
   return joinAsBranches(scenario, played).map((ending, position): ToldEnding => {
@@ -18,7 +24,9 @@ export function listToldEndings(scenario: Scenario, options: ScenarioRunOptions)
     const { fork, startsWithCommand } = ending.branches!.list[1]!;
     const source = slideSourceOf(history, result.story, scenario.serverNames);
     const { rows } = source;
-    const { story } = withUncaptionedPanels(result, rows);
+    const story = tellsTurningPoints
+      ? turningStoryOfFile({ result, history })
+      : withUncaptionedPanels(result, rows).story;
     // A panel without a caption has no index.
     const sharedCount = story.filter(({ index, moment }) =>
       index < 0 ? moment.events <= fork.events : index < scenario.fork!.sharedCount,
@@ -27,7 +35,9 @@ export function listToldEndings(scenario: Scenario, options: ScenarioRunOptions)
     const isSummarized = sharedCount === story.length && untold.length > 0 && startsWithCommand;
     const summary = isSummarized ? [{ index: -1, moment: untold.at(-1)!.end, note: '', question: null }] : [];
     // The summary is only about the ending's own steps.
-    const told = [...withAutomaticText(story, source), ...withAutomaticText(summary, source, fork)];
+    const told = tellsTurningPoints
+      ? [...story, ...summary.map((step) => ({ ...step, ...tellSection(source, fork, step.moment) }))]
+      : [...withAutomaticText(story, source), ...withAutomaticText(summary, source, fork)];
     return { ...ending, fork, story: told, sharedCount, isSummarized };
   });
 }

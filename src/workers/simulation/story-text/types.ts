@@ -101,3 +101,17 @@ export interface SlideChoices {
 }
 
 export type AutomaticSlide = Pick<StoryStep, 'moment' | 'note' | 'headline'>;
+
+export interface TurningStoryApi {
+  /** The open run's turning points with these captions and marks. The reply grows with their number. */
+  getTurningStory(
+    params: Pick<SlideChoices, 'marks' | 'serverNames'> & { readonly captions: readonly StoryStep[] },
+  ): TurningStory;
+}
+
+export interface TurningStory {
+  /** The main turning point, or ''. */
+  readonly title: string;
+  /** One step for each slide. */
+  readonly story: readonly StoryStep[];
+}

@@ -12,6 +12,7 @@ import {
   type ClusterLayout,
   layOutBelowClient,
   layOutCluster,
+  withRoundRing,
   withScrollingGrid,
 } from '../geometry/cluster/layout.ts';
 import { MARK_SIZE } from '../geometry/cluster/marks.ts';
@@ -85,7 +86,8 @@ export function drawCluster(
     ...new Set([...(scene.focus.clients ?? []), ...scene.messages.flatMap(({ client }) => client ?? [])]),
   ];
   const hasLongLinks = scene.needsLongLinks && clientIds.length === 0 && !scene.focus.fields?.length;
-  const fittedLayout = layOutCluster(scene.servers.length, width, height, clientIds.length > 0, hasLongLinks);
+  const fullLayout = layOutCluster(scene.servers.length, width, height, clientIds.length > 0, hasLongLinks);
+  const fittedLayout = scene.focus.isTurningPoint ? withRoundRing(fullLayout) : fullLayout;
   const hasOwnClient = isRaised && !scene.needsLongLinks && scene.focus.clients?.length === 1;
   const belowClient = hasOwnClient ? layOutBelowClient(scene.servers.length, width, height) : null;
   const homeLayout =

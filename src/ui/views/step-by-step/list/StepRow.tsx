@@ -14,7 +14,7 @@ import { listText } from './text.ts';
 interface Props extends Omit<StepItem, 'moment'> {
   readonly number: number;
   readonly isCurrent: boolean;
-  /** The label of the figure's panel that shows this row, or ''. */
+  /** The label of the slide or the figure's panel that shows this row, or ''. */
   readonly panel: string;
   /** Set while a form shows the caption. */
   readonly hidesText?: boolean;

@@ -50,6 +50,7 @@ export const listText = {
   },
   keepCaption: 'Keep caption',
   addCaption: 'Add caption',
+  slide: (number: number) => `Slide ${number}`,
   markPanel: 'Mark as panel',
   unmarkPanel: 'Unmark panel',
   deleteStep: 'Delete step',
@@ -68,6 +69,7 @@ export const listText = {
   explanation: 'Explanation (optional)',
   headline: 'Headline (optional)',
   picture: 'Picture',
+  automaticPicture: 'Automatic',
   pictures: {
     automatic: 'The story’s figure',
     logs: 'Logs',

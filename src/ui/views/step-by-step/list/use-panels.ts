@@ -3,38 +3,51 @@ import { panelLabel } from '#figures/story/panel-label.ts';
 import { useStoreFields } from '#ui/hooks/use-store-fields.ts';
 import { actions, selectShowsSteps, type StoryStep, useStore } from '#ui/store/index.ts';
 import type { UncaptionedPanel } from '#figures/story/uncaptioned-panels.ts';
+import { tellsTurningPoints } from '#ui/store/scenarios/captions.ts';
 import { selectListsRows } from './items.ts';
+import { listText } from './text.ts';
 
 export interface ListedPanel {
-  /** Such as "(a)". */
+  /** Such as "(a)" or "Slide 1". It is '' until the user has begun to write or mark. */
   readonly label: string;
   readonly text: string;
 }
 
 const NONE: readonly never[] = [];
 
+const fetchUncaptionedSlides = async (): Promise<readonly UncaptionedPanel[]> =>
+  (await actions.fetchTurningSlides()).flatMap(({ index, moment, headline, note }) =>
+    index < 0 ? { moment, note: `${headline}. ${note}`.trim() } : [],
+  );
+
 /**
  * Returns a function that finds the panel of a caption, or of the row that ends after `events` events. Panels without
- * a caption take a pass over the whole run, so they appear only once the user has begun to write or mark.
+ * a caption take a pass over the whole run, so they appear only once the user has begun to write or mark. Among
+ * turning points, the panels are the slides, and an earlier row needs them to offer Unmark panel.
  */
 export function usePanels(): (note: StoryStep | undefined, events: number) => ListedPanel | undefined {
   const { stepRows } = useStoreFields('stepRows');
   const story = useStore((state) =>
     selectListsRows(state) && state.scenario?.name === '' ? state.scenario.story : NONE,
   );
+  const listsSlides = useStore((state) => selectShowsSteps(state) && tellsTurningPoints(state));
+  const hasBegun = useStore((state) => state.isNotesEditorOpen || state.scenario?.panels !== undefined);
   const choices = useStore(
     (state) =>
       selectShowsSteps(state) &&
-      (state.isNotesEditorOpen || state.scenario?.panels !== undefined) &&
+      (hasBegun || (listsSlides && state.eventCount < state.recordedEnd.events)) &&
       // Typing a caption doesn't change this.
       JSON.stringify([state.scenario?.panels, story.map(({ moment, question }) => [moment.events, question !== null])]),
   );
   const [fetched, setFetched] = useState<readonly UncaptionedPanel[]>(NONE);
   useEffect(() => {
     let isCurrent = choices !== false;
-    if (isCurrent) void actions.fetchUncaptionedPanels().then((panels) => isCurrent && setFetched(panels));
+    if (isCurrent)
+      void (listsSlides ? fetchUncaptionedSlides() : actions.fetchUncaptionedPanels()).then(
+        (panels) => isCurrent && setFetched(panels),
+      );
     return () => void (isCurrent = false);
-  }, [choices, stepRows]);
+  }, [choices, stepRows, listsSlides]);
   const uncaptioned = choices === false ? NONE : fetched;
   return useMemo(() => {
     const captioned = new Set(story.map(({ moment }) => moment.events));
@@ -44,7 +57,9 @@ export function usePanels(): (note: StoryStep | undefined, events: number) => Li
     const texts = panels.map(({ note }) => note);
     return (note, events) => {
       const position = note ? panels.indexOf(note) : panels.findIndex(({ moment }) => moment.events === events);
-      return position < 0 ? undefined : { label: panelLabel(position, texts), text: texts[position]! };
+      if (position < 0) return undefined;
+      const label = !listsSlides ? panelLabel(position, texts) : hasBegun ? listText.slide(position + 1) : '';
+      return { label, text: texts[position]! };
     };
-  }, [story, uncaptioned]);
+  }, [story, uncaptioned, listsSlides, hasBegun]);
 }

@@ -65,6 +65,16 @@ export function layOutCluster(
   return { ...shared, ...ring(serverCount, width, height, hasLongLinks) };
 }
 
+/** Makes a ring no higher than it is wide. */
+export function withRoundRing(layout: ClusterLayout): ClusterLayout {
+  const { shape, positions, center } = layout;
+  const extentOf = (axis: keyof Point): number =>
+    Math.max(...positions.map((point) => point[axis])) - Math.min(...positions.map((point) => point[axis]));
+  const scale = extentOf('x') / extentOf('y');
+  if (shape !== 'ring' || scale >= 1) return layout;
+  return { ...layout, positions: positions.map(({ x, y }) => ({ x, y: center.y + scale * (y - center.y) })) };
+}
+
 const CLIENT_ROW_HEIGHT = CLIENT_SIZE.height + 24;
 
 /**

@@ -1,0 +1,22 @@
+/** Asks the worker for the open run's turning points, with its captions and marks. This module loads on demand. */
+import { notesToExport } from '#formats/scenario/exported-story.ts';
+import { withStorableTexts } from '#formats/scenario/file/storable-text.ts';
+import type { TurningStory } from '#workers/simulation/story-text/types.ts';
+import type { WorkerSession } from '../run/session.ts';
+import type { RunState } from '../run/state.ts';
+import { bookmarkNotesOnBranch } from './captions.ts';
+
+/** Resolves with undefined if the worker has stopped. */
+export async function loadTurningStory(
+  state: RunState,
+  session: Pick<WorkerSession, 'request'>,
+): Promise<TurningStory | undefined> {
+  const { panels, serverNames } = state.scenario ?? {};
+  const captions = [
+    ...notesToExport(state).filter(({ stepId }) => stepId === undefined),
+    ...bookmarkNotesOnBranch(state),
+  ]
+    .sort((a, b) => a.moment.events - b.moment.events)
+    .map((caption, index) => ({ ...withStorableTexts(caption), index }));
+  return (await session.request({ type: 'getTurningStory', captions, marks: panels?.marks ?? [], serverNames }))?.value;
+}

@@ -1,0 +1,57 @@
+/** Joins a run's turning points with its author's captions and marks. This module loads on demand. */
+import { tellSection, tellTurningPoints, type TurningSlide } from '#figures/story/turning-slides.ts';
+import { OWN_STEP } from '#formats/scenario/deciding-step.ts';
+import type { ScenarioWithHistory } from '#formats/scenario/runner/script.ts';
+import type { StoryStep } from '#formats/scenario/types.ts';
+import type { ServerNames } from '#formats/server-names.ts';
+import type { History } from '#history/record/history.ts';
+import { type Moment, RUN_START } from '#history/record/moment.ts';
+import { viewOf } from './cluster-view.ts';
+import type { TurningStory } from './types.ts';
+
+interface Choices {
+  /** In the order of their moments. */
+  readonly captions: readonly StoryStep[];
+  readonly marks: readonly { readonly moment: Moment; readonly isPanel: boolean }[];
+  readonly serverNames: ServerNames | undefined;
+}
+
+/** A slide without a caption has the index -1. */
+export function tellTurningStory(history: History, { captions, marks, serverNames }: Choices): TurningStory {
+  const source = { history, serverNames, viewOf };
+  const { title, slides } = tellTurningPoints(source);
+  // A section starts at a turning point, and never at a caption or a mark, so that those change no other slide.
+  function slideAt(moment: Moment): TurningSlide {
+    const latest = slides.findLast((slide) => slide.moment.events <= moment.events);
+    return latest?.moment.events === moment.events ? latest : tellSection(source, latest?.moment ?? RUN_START, moment);
+  }
+  // The next slide reveals a question's answer, so the author chooses it.
+  function awaitsAnswer({ events }: Moment): boolean {
+    const question = captions.findLast(({ moment }) => moment.events <= events)?.question;
+    return Boolean(question && question.until !== OWN_STEP);
+  }
+  const uncaptioned = new Map(slides.flatMap(({ moment }) => (awaitsAnswer(moment) ? [] : [[moment.events, moment]])));
+  for (const { moment, isPanel } of marks)
+    if (isPanel) uncaptioned.set(moment.events, moment);
+    else uncaptioned.delete(moment.events);
+  for (const { moment } of captions) uncaptioned.delete(moment.events);
+
+  const story = [
+    ...captions.map((caption) => withCaption(slideAt(caption.moment), caption)),
+    ...Array.from(uncaptioned.values(), (moment) => ({ ...slideAt(moment), index: -1, question: null })),
+  ].sort((a, b) => a.moment.events - b.moment.events);
+  // The main turning point could give an answer away.
+  return { title: captions.some(({ question }) => question) ? '' : title, story };
+}
+
+/** The author may have chosen only the text, or only the picture. */
+function withCaption({ headline, note, focus, mainView }: TurningSlide, caption: StoryStep): StoryStep {
+  const hasText = Boolean(caption.note || caption.headline || caption.question);
+  return { ...caption, ...(!hasText && { headline, note }), ...(!caption.focus && { focus, mainView }) };
+}
+
+export const turningStoryOfFile = ({
+  result: { story, panels, serverNames },
+  history,
+}: Pick<ScenarioWithHistory, 'result' | 'history'>): readonly StoryStep[] =>
+  tellTurningStory(history, { captions: story, marks: panels?.marks ?? [], serverNames }).story;
