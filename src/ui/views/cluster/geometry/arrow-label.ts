@@ -5,6 +5,8 @@ import { type MessageRoute, pointOnRoute, routeSegments } from './routes.ts';
 import { isFreeForLabel, type Obstacles } from './stationary-labels.ts';
 
 const LABEL_HEIGHT = 18;
+/** The label belongs this far to the arrow's right, because the reply is on its left. */
+const SIDE_GAP = 14;
 /** From the middle of the arrow to the middle of the label, in pixels. */
 const OFFSETS = cross(range(-120, 121, 8), range(-60, 61, 6));
 /** Each is as bad as this many pixels of distance. */
@@ -18,6 +20,7 @@ export function placeArrowLabel(
   obstacles: Obstacles,
 ): Box | undefined {
   const middle = pointOnRoute(arrow, arrow.length / 2);
+  const ideal = { x: middle.x - SIDE_GAP * Math.sin(arrow.angle), y: middle.y + SIDE_GAP * Math.cos(arrow.angle) };
   const [ownLines, otherLines] = [routeSegments(arrow), otherRoutes.flatMap((route) => routeSegments(route))];
   const places = OFFSETS.map(([x, y]) =>
     boxAround({ x: middle.x + x, y: middle.y + y }, { width, height: LABEL_HEIGHT }),
@@ -25,7 +28,7 @@ export function placeArrowLabel(
   return least(
     places.filter((box) => isFreeForLabel(box, obstacles)),
     (box) =>
-      distanceToBox(middle, box) +
+      distanceToBox(ideal, box) +
       COST.coveredLine * otherLines.filter(({ a, b }) => segmentIntersectsBox(a, b, box)).length +
       (ownLines.some(({ a, b }) => segmentIntersectsBox(a, b, box, 7)) ? COST.coveredArrow : 0),
   );

@@ -1,4 +1,5 @@
 /** Places the labels of messages that aren't moving. Each goes in a free position by its glyph (icon), or is omitted. */
+import { cross } from 'd3';
 import {
   boxAround,
   boxContains,
@@ -32,6 +33,10 @@ export interface Obstacles {
 }
 
 const MAX_LABELS = 6;
+/** A closer label would seem to name the arrow. */
+const ARROW_CLEARANCE = 10;
+/** A new reply is between its server and the request's arrow, so its label may move this many pixels along its route. */
+const SHIFTS_BESIDE_ARROW = [0, 12, 24, 36, 48, 60, 72];
 /** Half the size of a glyph, including its border. */
 const GLYPH_HALF_SIZE = 15;
 
@@ -43,33 +48,35 @@ export const isFreeForLabel = (box: Box, obstacles: Obstacles): boolean =>
   !obstacles.occupiedBoxes.some((other) => boxesOverlap(box, other)) &&
   obstacles.serverPositions.every((position) => distanceToBox(position, box) >= obstacles.serverClearanceRadius);
 
-/** The labels also avoid the messages' lines and `otherRoutes`. */
+/** The labels also avoid the messages' lines and `arrows`. */
 export function placeStationaryLabels(
   messages: readonly StationaryMessage[],
   obstacles: Obstacles,
-  otherRoutes: readonly MessageRoute[] = [],
+  arrows: readonly MessageRoute[] = [],
 ): ReadonlyMap<number, MessageLabelPlacement> {
-  const glyphCenters = messages.map(({ route, routeDistance }) => pointOnRoute(route, routeDistance));
   const occupiedBoxes: Box[] = [...obstacles.occupiedBoxes, ...messages.map(glyphBox)];
-  const linesOf = (some: readonly StationaryMessage[]) =>
-    [...some.map(({ route }) => route), ...otherRoutes].flatMap((route) => routeSegments(route));
+  const linesOf = (some: readonly StationaryMessage[]) => some.flatMap(({ route }) => routeSegments(route));
+  const arrowLines = arrows.flatMap((route) => routeSegments(route));
   const [allLines, strongLines] = [linesOf(messages), linesOf(messages.filter(({ isFaded }) => !isFaded))];
   const isFree = (box: Box, isFaded = false) =>
     isFreeForLabel(box, { ...obstacles, occupiedBoxes }) &&
+    !arrowLines.some(({ a, b }) => segmentIntersectsBox(a, b, box, ARROW_CLEARANCE)) &&
     !(isFaded ? allLines : strongLines).some(({ a, b }) => segmentIntersectsBox(a, b, box, 1));
 
   const placements = new Map<number, MessageLabelPlacement>();
   const labeledGroups = new Set<string>();
-  for (const [i, { id, sharedLabelGroup, routeDistance, labelWidth, isFaded }] of messages.entries()) {
+  for (const { id, sharedLabelGroup, route, routeDistance, labelWidth, isFaded } of messages) {
     if (labelWidth === 0 || placements.size >= MAX_LABELS || labeledGroups.has(sharedLabelGroup)) continue;
-    const spot = Object.values(messageLabelCandidates).find((spot) =>
-      isFree(messageLabelBox(glyphCenters[i]!, spot, labelWidth), isFaded),
-    );
-    if (!spot) continue;
+    const shifts = arrows.length > 0 && !isFaded ? SHIFTS_BESIDE_ARROW : [0];
+    const place = cross(shifts, Object.values(messageLabelCandidates), (shift, spot) => {
+      const distance = Math.min(route.length, routeDistance + shift);
+      return { spot, distance, box: messageLabelBox(pointOnRoute(route, distance), spot, labelWidth) };
+    }).find(({ box }) => isFree(box, isFaded));
+    if (!place) continue;
     labeledGroups.add(sharedLabelGroup);
-    occupiedBoxes.push(messageLabelBox(glyphCenters[i]!, spot, labelWidth));
+    occupiedBoxes.push(place.box);
     // A label follows its glyph between `minDistance` and `maxDistance`, so equal values pin it to one point.
-    placements.set(id, { ...spot, minDistance: routeDistance, maxDistance: routeDistance });
+    placements.set(id, { ...place.spot, minDistance: place.distance, maxDistance: place.distance });
   }
   return placements;
 }

@@ -50,3 +50,27 @@ test.each([
   expect(boxes.length).toBeGreaterThanOrEqual(20);
   expect(boxes.filter((box) => slots.some((slot) => boxesOverlap(box, slot)))).toEqual([]);
 });
+
+test('on a laptop, a reply that has just left keeps its label beside the request’s arrow', () => {
+  const layout = layOutClusterView({
+    width: 596,
+    height: 420,
+    serverCount: 5,
+    cuts: [],
+    sides: [],
+    draggedPositions: new Map(),
+    labeledServers: IDS,
+    toolbar: 'none',
+  });
+  const unlabeled = cross(IDS, IDS).filter(([from, to]) => {
+    if (from === to) return false;
+    const route = routeBetween({ from, to, fate: 'arrive', duplicate: false }, layout)!;
+    const reply = { id: 1, lane: '', sharedLabelGroup: '', route, routeDistance: 0, labelWidth: LABEL_WIDTH };
+    const request = { kind: 'requestVote', from: to, to: from, term: 1, isLost: false } as const;
+    return (
+      layOutPausedMessages([reply], request, layout).labels.size <
+      layOutPausedMessages([reply], undefined, layout).labels.size
+    );
+  });
+  expect(unlabeled).toEqual([]);
+});
