@@ -1,7 +1,6 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { withoutForcingCommand } from '#narration/explanations/answer.ts';
-import { formatClock, sentenceOf } from '#narration/index.ts';
-import { pluralize } from '#sim/util/english.ts';
+import { formatClock, pluralize, sentenceOf } from '#narration/index.ts';
 import { NarrationText } from '#ui/components/text/NarrationText.tsx';
 import { useWorkerQuery } from '#ui/hooks/use-worker-query.ts';
 import { moveRovingFocus } from '#ui/kit/focus/roving-focus.ts';
