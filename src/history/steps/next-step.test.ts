@@ -44,6 +44,14 @@ const leadersOf = (branches: Branches): readonly number[] =>
     .world.nodes.filter(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader')
     .map(({ id }) => id);
 
+test('a split vote beside an old leader ends', () => {
+  const cuts = [2, 3].map((b): StepInput => ({ name: 'cut', args: { a: 1, b } }));
+  const votes = [2, 3].flatMap((id) => [message('deliver', id, id + 2), message('deliver', id + 2, id)]);
+  expect(follow(after([elect(1), replicate(), ...cuts, timeout(2), timeout(3), ...votes])).at(-1)).toBe(
+    'write: Write x=1',
+  );
+});
+
 test('a new cluster gets a leader through a timeout and the deciding votes, and then a write is suggested', () => {
   const branches = after([], 3);
   const titles = follow(branches);

@@ -115,7 +115,9 @@ function* possibleSteps(world: World): Generator<Pick<NextStep, 'step' | 'sugges
   if (newest !== null) {
     // Replicate would do a whole repair in one step, so the leader only sends its requests.
     const { others } = followersOf(world, newest.server);
-    if (others.length > 0 && tryStep(world, { name: 'replicate', args: { to: others } })?.makesProgress)
+    // During a split vote, Next delivers no waiting message.
+    const deliversRequests = others.length > 0 && currentSplitVote(world) === null;
+    if (deliversRequests && tryStep(world, { name: 'replicate', args: { to: others } })?.makesProgress)
       yield { step: { name: 'heartbeat', args: { server: newest.id } } };
     yield { step: { name: 'replicate', args: { to: [] } } };
   }
