@@ -77,7 +77,7 @@ export interface Scene {
   readonly nextMessage?: MessageId | null;
   /** The servers that the heading is about. */
   readonly eventServers?: readonly number[];
-  /** The entries that followers have just stored, if the heading is about them. */
+  /** The entries that followers have just stored or a leader's commitIndex has just reached, if the heading is about them. */
   readonly newEntries?: readonly { readonly server: number; readonly firstIndex: number; readonly lastIndex: number }[];
   /** The ends of the two logs that a voter has just compared. */
   readonly comparedLogs?: readonly { readonly server: number; readonly index: Index }[];

@@ -158,14 +158,6 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         );
       })}
       <IncomingSnapshotBar id={id} visible={visible} originIndex={originIndex} />
-      {showsCommitAndApplied && commitIndex >= first - 1 && commitIndex <= last && logWindow.longestLogLength > 0 && (
-        <i
-          className={styles.bar}
-          data-hollow={isDown || undefined}
-          data-danger={isCommitUnsafe || undefined}
-          style={{ left: commitBarX }}
-        />
-      )}
       {comparedIndex !== undefined && comparedIndex <= last && (
         <i
           className={styles.compared}
@@ -175,6 +167,14 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
               ? { left: xOfIndex(first), width: CELL_GAP }
               : { left: xOfIndex(comparedIndex), width: cellWidth }
           }
+        />
+      )}
+      {showsCommitAndApplied && commitIndex >= first - 1 && commitIndex <= last && logWindow.longestLogLength > 0 && (
+        <i
+          className={styles.bar}
+          data-hollow={isDown || undefined}
+          data-danger={isCommitUnsafe || undefined}
+          style={{ left: commitBarX }}
         />
       )}
       {nextIndex > 0 && (

@@ -9,6 +9,8 @@ const LABEL_HEIGHT = 18;
 const SIDE_GAP = 14;
 /** From the middle of the arrow to the middle of the label, in pixels. */
 const OFFSETS = cross(range(-120, 121, 8), range(-60, 61, 6));
+/** A label that is farther from its arrow would seem to name another link. */
+const MAX_DISTANCE = 30;
 /** Each is as bad as this many pixels of distance. */
 const COST = { coveredLine: 14, coveredArrow: 70 };
 
@@ -26,7 +28,7 @@ export function placeArrowLabel(
     boxAround({ x: middle.x + x, y: middle.y + y }, { width, height: LABEL_HEIGHT }),
   );
   return least(
-    places.filter((box) => isFreeForLabel(box, obstacles)),
+    places.filter((box) => distanceToBox(middle, box) <= MAX_DISTANCE && isFreeForLabel(box, obstacles)),
     (box) =>
       distanceToBox(ideal, box) +
       COST.coveredLine * otherLines.filter(({ a, b }) => segmentIntersectsBox(a, b, box)).length +

@@ -24,3 +24,10 @@ test('a follower that catches up is marked, with only its new entries', () => {
     entries: [{ server: 5, firstIndex: 2, lastIndex: 3 }],
   });
 });
+
+test('a commit marks the entries that the leader’s commitIndex has reached', () => {
+  expect(marksAfter(WRITE, replicate())).toEqual({
+    servers: new Set([1]),
+    entries: [{ server: 1, firstIndex: 2, lastIndex: 2 }],
+  });
+});

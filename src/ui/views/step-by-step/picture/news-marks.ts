@@ -13,7 +13,12 @@ export function selectEventServers(state: NewsState): readonly number[] {
   ];
 }
 
-export const selectNewEntries = (state: NewsState): NonNullable<Scene['newEntries']> =>
-  (selectRecentNews(state)?.catchUps ?? []).flatMap(({ follower, stored }) =>
-    stored ? { server: follower, firstIndex: stored.firstIndex, lastIndex: stored.lastIndex } : [],
+export function selectNewEntries(state: NewsState): NonNullable<Scene['newEntries']> {
+  const news = selectRecentNews(state);
+  const spans = news?.committed
+    ? [[news.row.server, news.committed] as const]
+    : (news?.catchUps ?? []).map(({ follower, stored }) => [follower, stored] as const);
+  return spans.flatMap(([server, span]) =>
+    span ? { server, firstIndex: span.firstIndex, lastIndex: span.lastIndex } : [],
   );
+}

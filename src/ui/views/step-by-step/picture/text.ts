@@ -114,6 +114,7 @@ export const stepsText = {
     commitIndex: (server: number, index: number) => `S${server}’s commitIndex is ${index}`,
     pointer: (leader: number, field: string, server: number, index: number) =>
       `S${leader}’s ${field} for S${server} is ${index}`,
+    isNewlyReached: (server: number, index: number) => `S${server}’s commitIndex has just reached entry ${index}`,
     isNew: (server: number, index: number) => `S${server}’s entry ${index} is new`,
     willBeOverwritten: (server: number, index: number) => `S${server}’s entry ${index} will be overwritten`,
   },

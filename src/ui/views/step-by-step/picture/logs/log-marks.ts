@@ -33,9 +33,10 @@ export function withLogMarks(
       .map(({ index }) => ({ kind: 'overwritten', index, label: stepsText.logs.willBeOverwritten(id, index) }));
   function newEntryMarks({ id, entries }: StillRow): readonly LogMark[] {
     const span = newEntries.find(({ server }) => server === id);
+    const labelOf = servers[id - 1]?.role === 'leader' ? stepsText.logs.isNewlyReached : stepsText.logs.isNew;
     return entries
       .filter(({ index }) => span && span.firstIndex <= index && index <= span.lastIndex)
-      .map(({ index }) => ({ kind: 'focus', index, label: stepsText.logs.isNew(id, index) }));
+      .map(({ index }) => ({ kind: 'focus', index, label: labelOf(id, index) }));
   }
   const comparedMarks = ({ id }: StillRow): readonly LogMark[] =>
     comparedLogs
