@@ -97,7 +97,7 @@ test('by mouse: Figure 8 takes at most 40 clicks, and its link has the same step
     await page.keyboard.insertText(caption);
     await expectAccessibleAndLegible(page);
     await page.keyboard.press('Enter');
-    await expect(steps.currentRow).toHaveText(`17 Replicate ${caption} (f)`);
+    await expect(steps.currentRow).toHaveText(`17 Replicate ${caption} Slide 12`);
     await expect(steps.currentRow).toBeFocused();
   });
 
@@ -209,7 +209,7 @@ test('an edit flags a caption, also after a reload and in Share, and the figure 
   await steps.expectStep('3 Write x=2');
   await expectAccessibleAndLegible(page);
   await button('Keep caption').click();
-  await expect(steps.currentRow).toHaveText('3 Write x=2 The third entry. (b)');
+  await expect(steps.currentRow).toHaveText('3 Write x=2 The third entry. Slide 2');
   await expect(steps.currentRow).toBeFocused();
 });
 

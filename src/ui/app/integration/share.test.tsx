@@ -5,7 +5,7 @@ import { focusedElement, press } from '#ui/testing/input.ts';
 import { button, dialog, queryButton, switchMode } from '#ui/testing/playground.ts';
 import { renderApp, user, waitUntil } from '#ui/testing/render-app.tsx';
 
-async function shareEmbed(link: string, mode?: 'Live'): Promise<void> {
+async function shareEmbed(link: string, mode?: 'Live' | 'Step by step'): Promise<void> {
   await renderApp(link, { reducedMotion: true });
   if (mode) await switchMode(mode);
   await press('s');
@@ -18,29 +18,39 @@ async function copyMarkdownUrl(): Promise<string> {
 }
 
 test('Embed leaves the Link row’s text unchanged, and its Markdown link opens the slides of the preview', async () => {
-  await shareEmbed('#steps/elect%20S1/write', 'Live');
+  await shareEmbed('#steps/figure:%20sequence/elect%20S1/write', 'Live');
   expect(button(/^Link/, dialog())).toHaveTextContent('Opens at this moment.');
   expect(await copyMarkdownUrl()).toContain('?embed&view=slides#');
   await user.selectOptions(within(dialog()).getByRole('combobox'), 'moment');
   expect(await copyMarkdownUrl()).not.toContain('?embed');
 });
 
-test('Step by step asks for a title, and offers the first slide or the Playground', async () => {
-  await shareEmbed('#steps/elect%20S1/write');
+test('steps without a turning point open at this moment', async () => {
+  await shareEmbed('#steps/run%20for%201%20ms');
   await user.click(button(/^Link/, dialog()));
-  const options = within(dialog()).getAllByRole('option');
-  expect(options.map(({ textContent }) => textContent)).toEqual([
-    'The first slide',
-    'This moment, in the Playground',
-    'A new cluster',
-  ]);
-  await user.type(within(dialog()).getByRole('textbox', { name: 'Title' }), '<i>');
-  const field = within(dialog()).getByRole<HTMLInputElement>('textbox', { name: 'Link' });
-  await waitUntil(() => expect(field.value).toMatch(/\?slide=1$/));
-  await renderApp(new URL(field.value).hash, { emptyStorage: true, reducedMotion: true });
-  await waitUntil(() => expect(screen.getByRole('heading', { name: /S1 wins the election/ })).toBeVisible());
-  expect(screen.getByText('<i>')).toBeVisible();
+  await waitUntil(() => expect(within(dialog()).getByRole('combobox')).toHaveValue('moment'));
+  expect(within(dialog()).getAllByRole('option')[0]).toHaveTextContent('The first slide');
 });
+
+test.each(['Step by step', 'Live'] as const)(
+  '%s asks for a title, and offers the first slide or the Playground',
+  async (mode) => {
+    await shareEmbed('#steps/elect%20S1/write', mode);
+    await user.click(button(/^Link/, dialog()));
+    const options = within(dialog()).getAllByRole('option');
+    expect(options.map(({ textContent }) => textContent)).toEqual([
+      'The first slide',
+      'This moment, in the Playground',
+      'A new cluster',
+    ]);
+    await user.type(within(dialog()).getByRole('textbox', { name: 'Title' }), '<i>');
+    const field = within(dialog()).getByRole<HTMLInputElement>('textbox', { name: 'Link' });
+    await waitUntil(() => expect(field.value).toMatch(/\?slide=1$/));
+    await renderApp(new URL(field.value).hash, { emptyStorage: true, reducedMotion: true });
+    await waitUntil(() => expect(screen.getByRole('heading', { name: /S1 wins the election/ })).toBeVisible());
+    expect(screen.getByText('<i>')).toBeVisible();
+  },
+);
 
 test.each([
   ['select=S1', true],

@@ -1,6 +1,7 @@
 import { assert, describe, expect, test } from 'vitest';
 import { slideAt, slidesOf } from '#content/lessons/slides.ts';
 import { findLinkedMoment } from '#content/plans/linked-moment.ts';
+import { readLink } from '#formats/link/reader.ts';
 import { writeRunLink } from '#formats/link/writer.ts';
 import { elect, HEAL, isolate, replicate, WRITE } from '#history/testing/steps.ts';
 import { advance, createHistory, endMoment } from '#history/index.ts';
@@ -81,7 +82,7 @@ test('a link tells the turning points under the main one, and is the same as in 
   expect(JSON.parse(await page.actions.fetchScenarioText('T')).steps).toHaveLength(OVERWRITE.length);
   await page.actions.closeReader('run');
   page.actions.setScenarioTitle('');
-  expect(await linkOf(page)).toBe(RELEASED_SLIDE_LINKS.plain);
+  expect(await readLink(await linkOf(page))).toEqual(await readLink(RELEASED_SLIDE_LINKS.plain));
 });
 
 describe('a released link', () => {
