@@ -118,6 +118,13 @@ describe('the slides of steps', () => {
     );
   });
 
+  test('name a message that the user drops, but none that the simulator drops', () => {
+    expect(tellStory('timeout S1', 'timeout S1', 'drop S1 -> S2', 'elect S1').headings).toEqual([
+      'The RequestVote from S1 is lost',
+      'S1 wins the election',
+    ]);
+  });
+
   test('end with the last step’s result', () => {
     expect(tellStory(...S3_BEHIND, 'restart S3', 'replicate').headings.slice(2)).toEqual([
       'x=1 and x=2 are committed',

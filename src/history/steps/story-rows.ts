@@ -1,5 +1,5 @@
 /** Lists what happened in a run, for a story that has no captions: the user's actions, and the events between them. */
-import { STEP_MECHANICS } from '#sim/commands/step.ts';
+import { MESSAGE_FAULTS, STEP_MECHANICS } from '#sim/commands/step.ts';
 import { EventMark, type SimEvent } from '#sim/state/types.ts';
 import { momentAfterAction } from '../record/action-extent.ts';
 import type { History } from '../record/history.ts';
@@ -16,9 +16,6 @@ export interface StoryRow {
   /** The `EventMark` flags of all its events. */
   readonly marks: number;
 }
-
-/** While the clock is stopped, these only stand in for the network, and their results are told instead. */
-const MESSAGE_FAULTS: readonly string[] = ['drop', 'hold', 'duplicate'];
 
 const { roleChange, commit, append, truncate, client, violation } = EventMark;
 const NOTABLE_MARKS = roleChange | commit | append | truncate | client | violation;

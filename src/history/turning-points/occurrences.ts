@@ -3,10 +3,12 @@ import { entryAt, type Log, lastIndex, termAt } from '#raft/core/log.ts';
 import type { Index, ServerId, Term } from '#raft/core/types.ts';
 import { isConnectedToMajority, workingLeaders } from '#sim/analysis/connectivity.ts';
 import { currentSplitVote } from '#sim/analysis/split-vote.ts';
+import { MESSAGE_FAULTS } from '#sim/commands/step.ts';
 import { type CommandName, mostSevereViolation, toArray } from '#sim/index.ts';
 import { recordsAt } from '#sim/state/commits.ts';
 import { EventMark, type SimEvent } from '#sim/state/types.ts';
 import { stepContaining, type World } from '#sim/state/world.ts';
+import { decodeStep } from '#sim/steps/definitions.ts';
 import { operationNews } from '../news/action-news.ts';
 import { defeatAsOf, deniesForLog } from '../news/defeats.ts';
 import { basisFor } from '../news/present.ts';
@@ -105,6 +107,14 @@ function findFault({ history, event, world }: ScannedEvent): readonly Finding[] 
   const { command, rejection, id } = event;
   if (command === null || rejection !== null) return [];
   if (OPERATOR_COMMANDS.includes(command.name)) return [{ kind: 'fault' }];
+  if (MESSAGE_FAULTS.includes(command.name)) {
+    const step = stepContaining(world(), world().nextCommandIndex - 1);
+    // A step's first command is the user's own, and the simulator adds the others.
+    const isOwn = step
+      ? decodeStep(step.args.action).name === command.name && world().nextCommandIndex === world().lastStepIndex + 2
+      : !world().isClockManual;
+    return isOwn ? [{ kind: 'fault' }] : [];
+  }
   if (newsOfEvent(history, event).kind !== 'fault') return [];
   const remaining = workingLeaders(world());
   const disabledLeader = workingLeaders(worldAt(history, momentBefore(history, id))).find(

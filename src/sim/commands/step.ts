@@ -44,3 +44,6 @@ export const STEP_MECHANICS: ReadonlySet<string> = new Set([
   ...['deliver', 'drop', 'hold', 'duplicate', 'completeWrite', 'setClock'],
   ...['timeout', 'heartbeat', 'sendBatch', 'expireMinTimeout'],
 ]);
+
+/** While the clock is stopped, these only stand in for the network, and their results are told instead. */
+export const MESSAGE_FAULTS: readonly string[] = ['drop', 'hold', 'duplicate'];

@@ -124,9 +124,7 @@ test('a Live run names a message that the user drops', async () => {
     { at: 11, do: 'drop', message: { type: 'RequestVote', from: 'S1', to: 'S2' } },
     { at: 100, do: 'crash S3' },
   ];
-  expect((await notesOf(await open(steps, { clock: undefined }))).join(' ')).toContain(
-    'S1’s RequestVote to S2 is lost',
-  );
+  expect((await notesOf(await open(steps, { clock: undefined }))).join(' ')).toContain('The message never reaches S2');
 });
 
 test('a library scenario keeps its own slides, instead of those of a user’s story', async () => {
