@@ -125,6 +125,21 @@ describe('the slides of steps', () => {
     ]);
   });
 
+  test('show both ballots of a term with two leaders, and tell their entries apart', () => {
+    const steps = 'elect S1 with S2; crash S2; restart S2; elect S3 with S2; write x=1 at S1; write x=2 at S3';
+    const { slides, texts } = tellStory(
+      'servers: 3',
+      'options: no noop',
+      'rule off: forgetsVote',
+      ...steps.split('; '),
+    );
+    expect(slides[3]).toMatchObject({
+      note: expect.stringContaining('Both counted a vote from S2.'),
+      focus: { elections: { length: 2 } },
+    });
+    expect(texts.at(-1)).toBe('S3 appends x=2 | No other server has x=2 yet.');
+  });
+
   test('end with the last step’s result', () => {
     expect(tellStory(...S3_BEHIND, 'restart S3', 'replicate').headings.slice(2)).toEqual([
       'x=1 and x=2 are committed',
@@ -158,13 +173,12 @@ describe('the slides of steps', () => {
       'The leader S1 crashes',
       'S2 and S3 delete x=A',
     ]);
-    expect(texts[6]).toMatch(/^The leader S5 crashes .* Then S1 restarts\.$/);
+    expect(texts[6]).toMatch(/^The leader S5 crashes .* Later, S1 restarts\.$/);
     expect(texts.at(-1)).toContain('A majority had stored x=A');
   });
 
-  test('name a rule that is off at the start, and both of its violations', () => {
+  test('name both violations of Figure 8 without its rule', () => {
     const { title, headings, texts } = tellStory(FIGURE_8_WITHOUT_RULE);
-    expect(texts[0]).toContain('Rule off: current-term commit rule.');
     expect(headings.filter((heading) => heading.includes('violation'))).toEqual([
       'Commit rule violation: premature commit of entry 2',
       title,

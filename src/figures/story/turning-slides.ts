@@ -13,14 +13,15 @@ import { outlineOf, type ToldPoint } from '#history/turning-points/outline.ts';
 import { entriesOf, partsOf, serversOf, type TurningPoint } from '#history/turning-points/types.ts';
 import type { EventHeading } from '#narration/news/event-heading.ts';
 import { headingOf, type HeadingView } from '#narration/news/heading.ts';
-import { disabledRulesSummary } from '#narration/rules/disabled-rules.ts';
 import type { ClusterView } from '#narration/state/cluster-view.ts';
 import { headlineOf } from '#narration/state/headline.ts';
 import { listOfPoints } from '#narration/turning-points/bridge-text.ts';
 import { holdersOf } from '#narration/turning-points/log-text.ts';
 import { openingText, pointText } from '#narration/turning-points/point-text.ts';
 import { joinSentences, type Telling } from '#narration/turning-points/telling.ts';
-import type { World } from '#sim/state/world.ts';
+import { lastIndex } from '#raft/core/log.ts';
+import { mostSevereViolation, toArray } from '#sim/index.ts';
+import { nodeOf, type World } from '#sim/state/world.ts';
 
 export interface TurningSource {
   readonly history: History;
@@ -57,14 +58,9 @@ export function tellTurningPoints(source: TurningSource): { title: string; slide
     );
     const wording = (point.isOpening ? openingText : pointText)(telling);
     if (point === climax) title = withServerNames(wording.title ?? wording.text, source.serverNames);
-    const rulesOff = i === 0 ? disabledRulesSummary(telling.world().disabledRules) : '';
     const remark = wording.remark !== previousRemark && wording.remark;
     previousRemark = point.skipped.length === 0 ? wording.remark : undefined;
-    const why = joinSentences(
-      wording.why,
-      rulesOff && `${rulesOff}.`,
-      sentenceAbout('Then', point.skipped, source) || remark,
-    );
+    const why = joinSentences(wording.why, sentenceAbout('Later,', point.skipped, source) || remark);
     return slideOf(source, point.moment, { ...wording, why }, pictureOf(point, telling), telling);
   });
   if (closing) slides.push(tellClosing(source, closing));
@@ -87,9 +83,11 @@ export function tellSection(source: TurningSource, start: Moment, end: Moment): 
   const [before, after] = [points.slice(0, points.indexOf(top)), points.slice(points.indexOf(top) + 1)];
   const wording = pointText(tellingOf(source, top));
   const why = joinSentences(
+    sentenceAbout('First,', before, source),
+    // The reason must follow its own event.
+    before.length > 0 && sentenceAbout('Then', [top], source),
     wording.why,
-    sentenceAbout('This happens after', before, source),
-    sentenceAbout('Then', after, source),
+    sentenceAbout('Later,', after, source),
     isElecting(state) && points.at(-1)!.moment.events < end.events
       ? `${state.view().headline.text}.`
       : points.length === 1 && wording.remark,
@@ -158,22 +156,29 @@ function slideOf(
 function pictureOf(point: Omit<ToldPoint, 'skipped'>, state: State): SlidePicture {
   const { kind, term, candidates } = point.main;
   const own = partsOf(point, kind);
-  const ballot = (mainView: FocusView): SlidePicture => ({
+  const ballot = (mainView: FocusView, rivals = candidates ?? serversOf(own)): SlidePicture => ({
     focus: {
       views: ['cluster', 'votes'],
-      elections: (candidates ?? serversOf(own)).slice(0, MAX_BALLOTS).map((candidate) => ({ candidate, term })),
+      elections: rivals.slice(0, MAX_BALLOTS).map((candidate) => ({ candidate, term })),
     },
     mainView,
   });
   if (point.isOpening) return { focus: { views: ['cluster', 'logs'] }, mainView: 'cluster' };
   if (kind === 'split') return ballot('votes');
   if (kind === 'win' || kind === 'candidacy') return ballot('cluster');
+  const violation = kind === 'violation' ? mostSevereViolation(toArray(state.world().violations)) : undefined;
+  if (violation?.check === 'electionSafety') return ballot('votes', violation.servers);
+  const compared = kind === 'defeat' ? [point.main.server, ...point.main.news.defeat!.missingVotes[0]!.voters] : [];
+  const logEnds = compared
+    .map((server) => ({ index: lastIndex(nodeOf(state.world(), server).server.persistent.log), server }))
+    .filter(({ index }) => index > 0);
   const entries = entriesOf(kind === 'violation' ? point.parts : own)
     .slice(0, MAX_MARKED_ENTRIES)
     .flatMap((entry) => {
-      const marked = kind === 'deletion' ? serversOf(own) : holdersOf(state.world(), entry);
+      const marked = kind === 'deletion' || kind === 'commit' ? serversOf(own) : holdersOf(state.world(), entry);
       return marked.map((server) => ({ index: entry.index, server }));
     })
+    .concat(logEnds)
     .slice(0, FOCUS_LIMITS.items);
   const isAboutLogs = entries.length > 0 || ['defeat', 'snapshot', 'read', 'violation', 'commit'].includes(kind);
   return {

@@ -33,17 +33,20 @@ export function byImportance<Point extends TurningPoint>(points: readonly Point[
   const ranks = new Map<Point, number>();
   const deleted = new Set<string>();
   const winners = new Map<number, ServerId>();
+  const losers = new Set<ServerId>();
   function rankAmongEarlier(point: Point): number {
     const { kind, term, server, entries } = point.main;
     if (disruptionIn(point, points)) return rankAfter('deletion');
     const isOldNews =
       (kind === 'stepDown' && (winners.get(term) ?? server) !== server) ||
+      (kind === 'defeat' && losers.has(server)) ||
       (kind === 'deletion' && entries.every((entry) => deleted.has(entryKey(entry))));
     return isOldNews ? rankAfter('win') : rankOf(point.main);
   }
   for (const point of points) {
     ranks.set(point, rankAmongEarlier(point));
     const { kind, term, server, entries } = point.main;
+    if (kind === 'defeat') losers.add(server);
     if (kind === 'win') winners.set(term, server);
     if (kind === 'deletion') for (const entry of entries) deleted.add(entryKey(entry));
   }

@@ -1,5 +1,5 @@
 /** Decides what one event adds to a run's story. */
-import { entryAt, type Log, lastIndex, termAt } from '#raft/core/log.ts';
+import { entryAt, type Log, lastIndex } from '#raft/core/log.ts';
 import type { Index, ServerId, Term } from '#raft/core/types.ts';
 import { isConnectedToMajority, workingLeaders } from '#sim/analysis/connectivity.ts';
 import { currentSplitVote } from '#sim/analysis/split-vote.ts';
@@ -19,7 +19,7 @@ import type { History } from '../record/history.ts';
 import { momentBefore } from '../record/navigation.ts';
 import { eventById, worldAt } from '../record/replay.ts';
 import { isStepDown } from '../steps/news.ts';
-import { entryKey, type Occurrence } from './types.ts';
+import { entryKey, hasEntry, type Occurrence } from './types.ts';
 
 /** What the earlier events have left open. */
 export interface Memory {
@@ -198,7 +198,7 @@ function findWrites({ history, event, memory: { openEntries } }: ScannedEvent): 
   const [oldLog, log] = [before.persistent.log, (event.beforeCompaction ?? event.after!).persistent.log];
   if (envelope?.body.type === 'AppendEntriesRequest') {
     const entries = [...openEntries.values()].filter(
-      ({ index, term, kind }) => kind === 'command' && termAt(log, index) === term && termAt(oldLog, index) !== term,
+      (entry) => entry.kind === 'command' && hasEntry(log, entry) && !hasEntry(oldLog, entry),
     );
     return entries.length > 0 ? [{ kind: 'write', server: envelope.from, entries }] : [];
   }
@@ -220,9 +220,7 @@ function findCommit({ history, event, memory: { openEntries } }: ScannedEvent): 
   const committed = outcome && committedSpanOf(history, event, outcome);
   const { log } = (beforeCompaction ?? after!).persistent;
   // The span leaves out what an earlier leader had committed.
-  const entries = reached.filter(
-    ({ index, term }) => committed && index >= committed.firstIndex && termAt(log, index) === term,
-  );
+  const entries = reached.filter((entry) => committed && entry.index >= committed.firstIndex && hasEntry(log, entry));
   return committed && entries.length > 0
     ? [{ kind: 'commit', entries, news: { ...newsOfEvent(history, event), committed } }]
     : [];

@@ -125,6 +125,7 @@ function causesOf(point: TurningPoint, points: readonly TurningPoint[]): readonl
     case 'stepDown':
       return winOf(news.previousTerm);
     case 'defeat':
+      return last((main) => main.kind === 'commit' || main.kind === 'win');
     case 'read':
       return last((main) => main.kind === 'commit');
     case 'stuckWrite':

@@ -1,5 +1,7 @@
 /** A run's turning points: the few moments that a person would retell. `narration/turning-points` words them. */
+import { type Entry, entryAt, type Log } from '#raft/core/log.ts';
 import type { ServerId, Term } from '#raft/core/types.ts';
+import { entryText } from '#sim/analysis/configuration.ts';
 import type { EventNews, NamedEntry, News } from '../news/types.ts';
 import type { Moment } from '../record/moment.ts';
 
@@ -66,7 +68,13 @@ export interface TurningPoint {
 export const partsOf = ({ parts }: TurningPoint, ...kinds: readonly TurningKind[]): readonly Occurrence[] =>
   parts.filter(({ kind }) => kinds.includes(kind));
 
-export const entryKey = ({ index, term }: Pick<NamedEntry, 'index' | 'term'>): string => `${index}.${term}`;
+/** Two leaders of one term can put different entries at one index. */
+export const entryKey = ({ index, term, text }: NamedEntry): string => `${index} ${term} ${text}`;
+
+export const isEntry = (entry: Entry | undefined, { term, text }: NamedEntry): boolean =>
+  entry?.term === term && entryText(entry) === text;
+
+export const hasEntry = (log: Log, named: NamedEntry): boolean => isEntry(entryAt(log, named.index), named);
 
 /** Returns each entry once, by ascending index. */
 export const entriesOf = (parts: readonly Occurrence[]): readonly NamedEntry[] =>

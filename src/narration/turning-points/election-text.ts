@@ -159,3 +159,13 @@ function causeOfElection({ history, point: { main }, earlier }: Telling): string
   // The timeout that started a pre-vote may precede the fault.
   return `S${server} ${election.followsPreVote ? 'became a candidate' : 'timed out'} after the leader S${disabledLeader} ${fault}.`;
 }
+
+/** If the point elects a second leader for a term, names the servers whose votes both have counted. Otherwise returns ''. */
+export function doubleVoteText({ history, point, earlier }: Telling): string {
+  const [second] = partsOf(point, 'win');
+  const first = earlier.flatMap((each) => partsOf(each, 'win')).find(({ term }) => term === second?.term);
+  if (!first || !second || first.server === second.server) return '';
+  const votersOf = ({ news }: Occurrence): readonly number[] => votersOfWin(eventById(history, news.row.id)!, []);
+  const shared = [...new Set(votersOf(first))].filter((id) => votersOf(second).includes(id)).sort((a, b) => a - b);
+  return shared.length > 0 ? `Both counted a vote from ${shortServerNames(shared)}.` : '';
+}

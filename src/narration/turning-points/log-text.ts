@@ -3,8 +3,15 @@ import type { EntrySpan, EventNews, NamedEntry } from '#history/news/types.ts';
 import { momentBefore } from '#history/record/navigation.ts';
 import { worldAt } from '#history/record/replay.ts';
 import { isCopy } from '#history/turning-points/fold.ts';
-import { entriesOf, entryKey, type Occurrence, partsOf, serversOf } from '#history/turning-points/types.ts';
-import { termAt } from '#raft/core/log.ts';
+import {
+  entriesOf,
+  entryKey,
+  hasEntry,
+  isEntry,
+  type Occurrence,
+  partsOf,
+  serversOf,
+} from '#history/turning-points/types.ts';
 import { hasQuorum } from '#raft/core/quorum.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import { isFromStartingLogs } from '#sim/analysis/commitment.ts';
@@ -40,11 +47,11 @@ const spanAround = (entries: readonly NamedEntry[]): EntrySpan => ({
   entries,
 });
 
-const isCommitted = ({ ghostState }: World, { index, term }: NamedEntry): boolean =>
-  ghostState !== null && commitsAt(ghostState, index).some(({ entry }) => entry.term === term);
+const isCommitted = ({ ghostState }: World, named: NamedEntry): boolean =>
+  ghostState !== null && commitsAt(ghostState, named.index).some(({ entry }) => isEntry(entry, named));
 
-export const holdersOf = ({ nodes }: World, { index, term }: NamedEntry): readonly ServerId[] =>
-  nodes.flatMap((node) => (termAt(persistentStateOf(node).log, index) === term ? node.id : []));
+export const holdersOf = ({ nodes }: World, named: NamedEntry): readonly ServerId[] =>
+  nodes.flatMap((node) => (hasEntry(persistentStateOf(node).log, named) ? node.id : []));
 
 const countText = ({ agreedCount, voterCount, group }: QuorumStatus): string =>
   `${agreedCount} of ${pluralize(voterCount, 'voter', 'voters')}${group ? ` in C_${group}` : ''}`;
@@ -168,7 +175,7 @@ function surpriseOf({ entries, server }: Occurrence, before: World): string {
   const status = quorumStatusAt(
     before,
     nodeOf(before, server),
-    before.nodes.flatMap(({ id, durable }) => (termAt(durable.log, entry.index) === entry.term ? id : [])),
+    before.nodes.flatMap(({ id, durable }) => (hasEntry(durable.log, entry) ? id : [])),
   );
   if (!hasQuorum(status) || 2 * status.agreedCount <= status.voterCount) return '';
   return `A majority had stored ${namesOf([entry])}, but that commits an entry only in the term that created it.`;

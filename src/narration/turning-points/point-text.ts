@@ -1,4 +1,6 @@
 /** Words a turning point. Wherever one event stands for it, the sentences are those of the Playground's heading. */
+import { afterEvents } from '#history/record/moment.ts';
+import { worldAt } from '#history/record/replay.ts';
 import { commandOf } from '#history/turning-points/fold.ts';
 import { disruptionIn } from '#history/turning-points/importance.ts';
 import {
@@ -12,7 +14,7 @@ import {
 import { connectivityOf, isConnectedToMajority } from '#sim/analysis/connectivity.ts';
 import { hasMajority } from '#sim/analysis/reachability.ts';
 import { nodeOf } from '#sim/state/world.ts';
-import { candidacyText, defeatText, futileTimeoutText, splitText, winText } from './election-text.ts';
+import { candidacyText, defeatText, doubleVoteText, futileTimeoutText, splitText, winText } from './election-text.ts';
 import { commitClause, commitText, deletionText, stuckWriteText, writeText } from './log-text.ts';
 import { joinSentences, playgroundHeading, type PointText, serversThat, type Telling } from './telling.ts';
 
@@ -68,10 +70,17 @@ function sentencesOfParts(telling: Telling, ...kinds: readonly TurningKind[]): r
 
 function violationText(telling: Telling): PointText {
   const { text, detail } = telling.view().headline;
-  return { text, why: joinSentences(...sentencesOfParts(telling, 'deletion', 'win', 'fault', 'commit'), detail) };
+  return {
+    text,
+    why: joinSentences(
+      ...sentencesOfParts(telling, 'deletion', 'win', 'fault', 'commit'),
+      detail,
+      doubleVoteText(telling),
+    ),
+  };
 }
 
-function faultText({ point, world }: Telling): PointText {
+function faultText({ history, point, world }: Telling): PointText {
   const faults = partsOf(point, 'fault');
   const { disabledLeader } = faults.findLast((fault) => fault.disabledLeader) ?? {};
   const leader = disabledLeader === undefined ? undefined : nodeOf(world(), disabledLeader);
@@ -79,7 +88,9 @@ function faultText({ point, world }: Telling): PointText {
     ? 'No server can exchange messages with a majority.'
     : leader?.status === 'up' && leader.server.volatile.role.name === 'leader'
       ? `S${leader.id} still believes that it leads term ${leader.server.persistent.currentTerm}.`
-      : '';
+      : hasMajority(connectivityOf(worldAt(history, afterEvents(faults[0]!.news.row.id))))
+        ? ''
+        : 'A majority can exchange messages again.';
   const servers = serversOf(faults);
   if (servers.length === 1) return { ...playgroundHeading(point.main), remark };
   if (commandOf(point.main)!.name === 'restart')

@@ -158,6 +158,7 @@ const CLAIMS: readonly Claim[] = [
     '(?:It|They) can’t exchange messages with a majority, .*',
     ({ world, headline }) => idsIn(headline).every((id) => !isConnected(world, id)),
   ],
+  ['A majority can exchange messages again', ({ world }) => world.nodes.some(({ id }) => isConnected(world, id))],
   [
     'No server can exchange messages with a majority',
     ({ world }) => world.nodes.every(({ id }) => !isConnected(world, id)),

@@ -108,6 +108,7 @@ describe('a released link', () => {
     const page = await read(RELEASED_SLIDE_LINKS[name]);
     const { lesson, runs } = page.state().lesson!;
     await settle(page.actions.closeReader('run'));
+    await eventually(() => expect(page.state().stepRows).toHaveLength(10));
     expect(lesson.steps.map(({ id, slide }) => [id, slide!.figure, runs['scenario']!.momentOf(id)!.events])).toEqual(
       stepIds.map((id, i) => [`step ${i + 1}`, 'default', page.state().stepRows[id - 1]!.end.events]),
     );

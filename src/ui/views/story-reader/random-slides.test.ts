@@ -42,7 +42,7 @@ const seenDuties = new Set<string>();
 function falseSentences(history: History, slides: readonly TurningSlide[], allEvents: readonly SimEvent[]): string[] {
   const worldAfter = (count: number) => worldAt(history, afterEvents(count));
   return slides.flatMap(({ headline, note, moment }, i) => {
-    const [own = '', bridge] = note.slice(0, -1).split(/\.? ?\bThen /);
+    const [own = '', bridge] = note.slice(0, -1).split(/\.? ?\bLater, /);
     // A turning point can begin in the step at whose end the previous slide stands.
     const start =
       allEvents.findLast((e) => e.id < (slides[i - 1]?.moment.events ?? 0) && e.command?.name === 'step')?.id ??
