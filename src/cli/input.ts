@@ -47,9 +47,11 @@ export async function readSourceToEndOfRecording(name: string, terminal: Termina
   const source = await readSource(name);
   if (source.kind !== 'run' || source.end === null || source.recordedEnd === undefined) return source;
   const { end, recordedEnd } = source;
+  // A link to a slide has only its event count.
+  const place = end === source.sharedRun?.moment ? timeText(end.now) : 'an earlier slide';
   if (isBefore(end, recordedEnd))
     terminal.err(
-      `Note: The link opens at ${timeText(end.now)}, but the result is for its whole run, up to ${timeText(recordedEnd.now)}.`,
+      `Note: The link opens at ${place}, but the result is for its whole run, up to ${timeText(recordedEnd.now)}.`,
     );
   return { ...source, end: recordedEnd };
 }

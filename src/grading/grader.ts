@@ -66,8 +66,10 @@ export function evaluate(
   if (assignment.kind !== 'run' || (work.kind !== 'run' && work.kind !== 'scenario'))
     return { problems: [`This submission is not for this assignment, which asks for ${ASKED_FOR[assignment.kind]}.`] };
   try {
-    // A run that was submitted as a link is graded only up to the point at which the link opens it.
-    return gradeRun(assignment, 'sharedRun' in work ? inputAtMoment(work.sharedRun) : work, options);
+    if (!('sharedRun' in work)) return gradeRun(assignment, work, options);
+    // A run that was submitted as a link is graded only up to the point that the link stands for.
+    const moment = ('end' in work && work.end) || work.sharedRun.moment;
+    return gradeRun(assignment, inputAtMoment({ run: work.sharedRun.run, moment }), options);
   } catch (error) {
     return describeCrash(error);
   }

@@ -44,13 +44,14 @@ export function slidesOfStory(
     run,
     defaultView,
   );
-  return story.map(({ note, shorten, question, headline, focus, mainView }, i) => {
+  return story.map(({ note, shorten, question, headline, focus, mainView, generatedHeadline }, i) => {
     const text = withoutRuleIds(note);
+    const split = {
+      ...splitAfterFirstSentence(text, generatedHeadline ?? title),
+      ...(generatedHeadline !== undefined && { hasOwnHeadline: true }),
+    };
     if (focus && mainView) {
-      const texts =
-        headline === undefined
-          ? splitAfterFirstSentence(text, title)
-          : { headline, caption: note, hasOwnHeadline: true };
+      const texts = headline === undefined ? split : { headline, caption: note, hasOwnHeadline: true };
       return { ...texts, focus: { ...focus, isTurningPoint: true }, relevantView: mainView };
     }
     const keepsOrder = isUsersOwn && shorten === undefined;
@@ -68,7 +69,7 @@ export function slidesOfStory(
       ...(headline !== undefined
         ? { headline, caption: note }
         : keepsOrder
-          ? splitAfterFirstSentence(text, title)
+          ? split
           : splitNote(text, title, shorten !== undefined)),
       focus: shownFocus,
       // A built-in story has a second view only where its own picture can't make the point.

@@ -13,6 +13,7 @@ import type { Lesson, LessonRunSource } from '../lessons/types.ts';
 import { QUIZ } from '../quiz/index.ts';
 import {
   findLinkedMoment,
+  findQuestionPicture,
   findSetupEnd,
   inlineRun,
   NO_PICTURE,
@@ -50,7 +51,7 @@ export async function lessonOfItem(item: PlanItem, play: ScenarioSimulator): Pro
       return oneStepLesson(planContentText.quizQuestion, NO_PICTURE, question);
     }
     case 'question': {
-      const picture = item.picture === undefined ? NO_PICTURE : await findLinkedMoment(item.picture, play);
+      const picture = item.picture === undefined ? NO_PICTURE : await findQuestionPicture(item.picture, play);
       return 'problem' in picture ? picture : oneStepLesson(planContentText.customQuestion, picture, item);
     }
   }

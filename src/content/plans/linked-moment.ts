@@ -1,12 +1,13 @@
 /** Finds the moment at which a link opens its run, for the picture of a slide. */
 import type { Focus } from '#formats/focus.ts';
 import { readLink } from '#formats/link/reader.ts';
+import { eventCountOfSlide, opensLiveSlides } from '#formats/link/slide-moment.ts';
 import type { LinkPosition, SharedRun } from '#formats/link/types.ts';
 import { recordScenario, type RunPosition } from '#formats/scenario/file/recorder.ts';
 import { writeScenario } from '#formats/scenario/file/writer.ts';
 import type { ScenarioResult } from '#formats/scenario/index.ts';
 import type { ScenarioMetadata } from '#formats/scenario/metadata.ts';
-import type { Moment } from '#history/index.ts';
+import { afterEvents, type Moment } from '#history/record/moment.ts';
 import { defaultRun, type Run, SIMULATOR_VERSION } from '#sim/index.ts';
 import { LESSONS } from '../lessons/index.ts';
 import { slidesOf } from '../lessons/slides.ts';
@@ -37,12 +38,11 @@ export async function findLinkedMoment(link: string, play: ScenarioSimulator): P
   const target = await readLink(link);
   switch (target.kind) {
     case 'run': {
-      const { run, moment, end, title, serverNames, story } = target.sharedRun;
-      // A link to a Live run's slides is at the run's start, where there is nothing to see.
-      const isLiveStory =
-        target.slide !== undefined && !story && moment.now === 0 && run.commands.every(({ name }) => name !== 'step');
+      const { run, moment, end, title, serverNames } = target.sharedRun;
+      const events = eventCountOfSlide(target);
+      const pictured = events !== undefined ? afterEvents(events) : opensLiveSlides(target) ? end : moment;
       return momentOfRun({
-        ...inlineRun(title, run, { [PICTURE_MARKER]: isLiveStory ? end : moment, end }),
+        ...inlineRun(title, run, { [PICTURE_MARKER]: pictured, end }),
         serverNames,
       });
     }
@@ -55,6 +55,13 @@ export async function findLinkedMoment(link: string, play: ScenarioSimulator): P
     default:
       return { problem: target.kind === 'unreadable' ? target.problem : planContentText.notARun };
   }
+}
+
+/** A link to all of a Live run's slides lacks its author's moment, and the run's end could reveal the answer. */
+export async function findQuestionPicture(link: string, play: ScenarioSimulator): Promise<PicturedMoment | Problem> {
+  const target = await readLink(link);
+  const lacksMoment = target.kind === 'run' && opensLiveSlides(target) && eventCountOfSlide(target) === undefined;
+  return lacksMoment ? { problem: planContentText.notAMoment } : findLinkedMoment(link, play);
 }
 
 /** A slide without a picture still needs a run, because a lesson always has one. */

@@ -16,6 +16,7 @@ export const planContentText = {
   allStepsSkipped: 'Every step of this item is skipped.',
   noCorrectAnswer:
     'This run has a question without a correct answer. Use the link from Share instead of the link for students.',
+  notAMoment: 'This link opens the slides of a whole run. In Share, set “Opens at” to this moment, and copy that link.',
   notARun:
     'This link does not open a lesson, a scenario, a run, a task or a level. Copy the link from Share in the Playground.',
 } as const;

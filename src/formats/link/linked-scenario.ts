@@ -1,6 +1,6 @@
 /** Finds the scenario that a link's run started as. */
 import { FIRST_BRANCH } from '#history/branches/types.ts';
-import type { RunScenario } from '../scenario/story-on-branch.ts';
+import { isScenarioUnchanged, type RunScenario } from '../scenario/story-on-branch.ts';
 import type { SharedRun } from './types.ts';
 
 export async function scenarioOfLink(
@@ -10,7 +10,11 @@ export async function scenarioOfLink(
   // A string is the name of a library scenario.
   if (typeof story === 'string') {
     const libraryScenario = await loadFromLibrary(story);
-    if (libraryScenario) return libraryScenario;
+    if (libraryScenario) {
+      // Only a sender who has changed the run can give it a title.
+      const hasOwnTitle = title !== '' && !isScenarioUnchanged({ scenario: libraryScenario, run });
+      return hasOwnTitle ? { ...libraryScenario, title } : libraryScenario;
+    }
   } else if (story.length > 0 || otherCaptions || panels || serverNames || figure || figureContent) {
     const steps = story.map((step, index) => ({ ...step, index }));
     // The story in a link belongs to the branch that the link shows.

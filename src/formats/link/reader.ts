@@ -15,10 +15,10 @@ const MAX_HASH_LENGTH = 8_000_000;
 
 /** Accepts a hash with or without the `#`, or a whole URL. */
 export async function readLink(hash: string): Promise<ParsedLink> {
-  const { storyLink, slide } = splitSlideLink(hash);
+  const { storyLink, ...linkedSlide } = splitSlideLink(hash);
   const result = await parseHash(storyLink).catch(describeLinkError);
   if (!('kind' in result)) return { kind: 'unreadable', problem: result.problem, text: hash };
-  return slide === undefined ? result : { ...result, slide };
+  return { ...result, ...linkedSlide };
 }
 
 async function parseHash(hash: string): Promise<ParsedLink | { problem: string }> {

@@ -12,6 +12,8 @@ import type { LinkedPage } from './page-paths.ts';
 export type ParsedLink = LinkContents & {
   /** The slide of the link's story that the reader opens, counting from 1. */
   readonly slide?: number;
+  /** Skips ahead from `slide` to the first slide at or after this many events. */
+  readonly event?: number;
 };
 
 type LinkContents =

@@ -140,6 +140,8 @@ export interface StoryStep extends SlideFields {
   readonly question: ScenarioQuestion | null;
   /** Set if `focus` is the picture of a turning point. A phone opens on this view. It is never stored. */
   readonly mainView?: FocusView;
+  /** Among turning points, the headline for a note whose first sentence is too long. It is never stored. */
+  readonly generatedHeadline?: string;
 }
 
 /** A note and a question that belong to a step of Step by step, wherever in the run that step is played. */

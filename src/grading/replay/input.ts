@@ -23,7 +23,7 @@ export type ReplayInput =
       /** '' if there is no title. */
       readonly title: string;
       readonly run: Run;
-      /** Null if the input does not say where the run ends. For a link, this is the point at which it opens. */
+      /** Null if the input does not say where the run ends. For a link, this is the point that it stands for. */
       readonly end: Moment | null;
       /** The end of everything that a link has recorded. */
       readonly recordedEnd?: Moment;

@@ -2,6 +2,7 @@
 import { REAL_BUGS } from '#content/real-bugs/index.ts';
 import { findLibraryScenario, SCENARIO_LIBRARY } from '#content/scenarios/index.ts';
 import { readLink } from '#formats/link/index.ts';
+import { eventCountOfSlide, opensLiveSlides } from '#formats/link/slide-moment.ts';
 import { unknownNameMessage } from '#formats/scenario/values/suggestions.ts';
 import { defaultRun } from '#sim/index.ts';
 import { type InputProblems, parseReplayInput, type ReplayInput } from './input.ts';
@@ -18,7 +19,11 @@ export async function readLinkInput(
   switch (parsed.kind) {
     case 'run': {
       const { title, run, moment: sharedMoment, end: recordedEnd } = parsed.sharedRun;
-      return { kind: 'run', title, run, end: sharedMoment, recordedEnd, sharedRun: parsed.sharedRun };
+      const events = eventCountOfSlide(parsed);
+      // A replay stops at the event count, even if it has not reached the time.
+      const end =
+        events !== undefined ? { ...recordedEnd, events } : opensLiveSlides(parsed) ? recordedEnd : sharedMoment;
+      return { kind: 'run', title, run, end, recordedEnd, sharedRun: parsed.sharedRun };
     }
     case 'scenario': {
       const entry = findLibraryScenario(parsed.name);

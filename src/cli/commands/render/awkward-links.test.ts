@@ -214,7 +214,7 @@ describe('Share', () => {
         const recipient = await openLink(hash);
         expect([problem, noticesOf(recipient)]).toEqual([undefined, []]);
         const notes = (await drawnStory(hash)).steps.flatMap(({ note }) => note || []);
-        expect(notes).toHaveLength(1 + steps.filter(({ note }) => note !== '').length);
+        expect(notes).toHaveLength(1 + [...steps, ...state().bookmarks].filter(({ note }) => note !== '').length);
         expect(slideTextsOf(recipient)).toEqual(expect.arrayContaining(notes));
         expect(state().branches).toHaveLength(2);
       }),

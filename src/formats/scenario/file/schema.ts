@@ -391,7 +391,7 @@ const fileFields = {
   ),
   panels: optional(
     withDescription(
-      'With "automatic", the steps without a note are grouped into further slides and panels. With "turning points", the further slides are the run’s turning points instead. Default: "captions".',
+      'With "automatic", the steps without a note are grouped into further slides and panels. With "turning points", the further slides are the run’s turning points instead. A run without notes or marks is shared as its turning points whatever the value. Default: "captions".',
       keywordSchema('“panels”', ['captions', 'automatic', 'turning points']),
     ),
   ),

@@ -16,7 +16,7 @@ import type { LessonPlayer } from '../lessons/lesson-player.ts';
 import type { StoryReader } from '../lessons/story-reader.ts';
 import type { PreviousRun } from '../lifecycle/previous-run.ts';
 import { DEFAULT_SEED } from '../run/demo-run.ts';
-import { endsOnManualClock } from '../run/position.ts';
+import { endsOnManualClock } from '#formats/manual-clock.ts';
 import type { RunState } from '../run/state.ts';
 import { type StoredRun, toStoredRun } from '../run/stored-run.ts';
 import { FIRST_BRANCH } from '#history/branches/types.ts';

@@ -19,7 +19,14 @@ import { runTitle } from '#narration/state/run-title.ts';
 import type { Scenarios } from '../scenarios/scenarios.ts';
 import type { ViewState } from '../view/state.ts';
 import { loadRunEncoder, stepHash } from './linked-state.ts';
-import { getSharedCaptions, getSharedStory, getStoryUpToQuestion, isSharedAsAutomaticSlides } from './shared-story.ts';
+import {
+  getSharedCaptions,
+  getSharedStory,
+  getStoryUpToQuestion,
+  isSharedAsAutomaticSlides,
+  isSharedAsStory,
+  withBookmarkCaptions,
+} from './shared-story.ts';
 import { toViewParams } from './view-params.ts';
 
 type State = ViewState & RunState & LessonState;
@@ -66,7 +73,9 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
       case 'moment':
         return linkToCurrentMoment(state, branches);
       case 'start': {
-        if (isSharedAsAutomaticSlides(state)) return askForSlides(await linkToStart(state, branches, {}));
+        if (isSharedAsAutomaticSlides(state))
+          return askForSlides(await linkToStart(withBookmarkCaptions(state), branches, {}));
+        if (isSharedAsStory(state)) return linkToStart(withBookmarkCaptions(state), branches, {});
         // The selection may not exist at the start of the run, and a view would keep a story out of the reader.
         const { view } = hasStory(state) ? {} : toViewParams(state);
         return linkToStart(state, branches, view === undefined ? {} : { view });

@@ -9,7 +9,12 @@ import type { LessonState, OpenLesson } from '../lessons/state.ts';
 import { withoutDemoWrites } from '../run/demo-run.ts';
 import type { RunState } from '../run/state.ts';
 import { hasDivergedFromScenario, getCurrentStoryStepIndex, hasSteps } from '../run/story.ts';
-import { tellsTurningPoints } from '../scenarios/captions.ts';
+import {
+  bookmarkNotesOnBranch,
+  hasBookmarkAmongTurningPoints,
+  tellsTurningPoints,
+  turningPointChoices,
+} from '../scenarios/captions.ts';
 import type { ViewState } from '../view/state.ts';
 import { selectShowsSteps } from '../view/step-mode.ts';
 import { getScenarioStepsOnBranch, isScenarioUnchanged } from '#formats/scenario/story-on-branch.ts';
@@ -39,6 +44,16 @@ export function isSharedAsAutomaticSlides(state: State & ViewState): boolean {
   if (selectShowsSteps(state) && hasSteps(run)) return true;
   const hasActed = withoutDemoWrites(run.commands).some(({ name }) => name !== 'setClock');
   return hasActed && (lesson ? lesson.lesson.tellsTurningPoints === true : tellsTurningPoints(state));
+}
+
+/** A link has no bookmarks, so the notes that its slides show become captions. */
+export function withBookmarkCaptions<Shared extends State>(state: Shared): Shared {
+  if (!hasBookmarkAmongTurningPoints(state)) return state;
+  const story = [...getScenarioStepsOnBranch(state), ...bookmarkNotesOnBranch(state)]
+    .sort((a, b) => a.moment.events - b.moment.events)
+    .map((step, index) => ({ ...step, index }));
+  const told = { story, commands: state.run!.commands, branch: state.branch, panels: turningPointChoices(state) };
+  return { ...state, scenario: { title: '', ...state.scenario, name: '', text: '', ...told } };
 }
 
 /** Leaves out the captions of deleted steps, which the sender no longer sees. */

@@ -15,7 +15,7 @@ import { createProjectorConnection, type ProjectorCommand, type ProjectorConnect
 import { restorePlace, serializePlace } from './reload.ts';
 import { lastSlidePosition } from './slide-positions.ts';
 import { selectIsOnDetour } from './state.ts';
-import { endsOnManualClock } from '../run/position.ts';
+import { endsOnManualClock } from '#formats/manual-clock.ts';
 import { toStoredRun } from '../run/stored-run.ts';
 import { defaultRun } from '#sim/default-run.ts';
 import { PRESET_OPTIONS, toRunOptions } from '#sim/settings/options.ts';

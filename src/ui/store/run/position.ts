@@ -1,6 +1,6 @@
 /** Checks how far playback has advanced in a run. */
 import type { Moment } from '#history/record/moment.ts';
-import type { Micros, Run } from '#sim/state/types.ts';
+import type { Micros } from '#sim/state/types.ts';
 import type { RunState } from './state.ts';
 
 /** Whether the run, with `events` events so far and at the time `now`, is at or past `moment`. */
@@ -14,10 +14,4 @@ export const isAtPlaybackLimit = ({ playbackLimit, eventCount, currentTime }: Ru
 /** Whether the clock is manual and every recorded event has been played, so that nothing more happens by itself. */
 export function isManualClockIdle({ isManualClock, eventCount, recordedEnd, run, currentTime }: RunState): boolean {
   return isManualClock && eventCount >= recordedEnd.events && (run?.commands.at(-1)?.at ?? 0) <= currentTime;
-}
-
-/** Whether the clock is manual after the run's last command. Steps count as manual, even if all of them are skipped. */
-export function endsOnManualClock(run: Run | null): boolean {
-  const lastClockCommand = run?.commands.findLast((command) => command.name === 'setClock' || command.name === 'step');
-  return lastClockCommand?.name === 'step' || (lastClockCommand?.args.clock ?? run?.clock) === 'manual';
 }

@@ -44,10 +44,19 @@ export function uncaptionedChoices(state: RunState): SlideChoices | null {
   return { captions: captionsOnBranch(state), automaticStart, marks, serverNames, figureContent };
 }
 
+export const turningPointChoices = ({ scenario }: RunState): PanelChoices => ({
+  isAutomatic: true,
+  hasTurningPoints: true,
+  marks: scenario?.panels?.marks ?? [],
+});
+
+export const hasBookmarkAmongTurningPoints = (state: RunState): boolean =>
+  bookmarkNotesOnBranch(state).length > 0 && tellsTurningPoints(state);
+
 /** Returns the choices with which the story keeps its present panels once the user has edited it. */
 export function panelsToKeep(state: RunState & ScenarioState): PanelChoices | undefined {
   const panels = state.scenario?.panels;
-  if (tellsTurningPoints(state)) return { isAutomatic: true, hasTurningPoints: true, marks: panels?.marks ?? [] };
+  if (tellsTurningPoints(state)) return turningPointChoices(state);
   const start = automaticPanelsStart(state);
   const toldRows = state.stepRows.filter(({ end }) => start > 0 && end.events <= start);
   // Only a step can be unmarked.

@@ -2,6 +2,8 @@
 import { whyQuestionIncomplete } from '#formats/multiple-choice.ts';
 import type { StepCaption, StoryStep } from '#formats/scenario/types.ts';
 import type { Focus } from '#formats/focus.ts';
+import { cleanTitle } from '#formats/link/payload/title.ts';
+import { clusterTitle } from '#narration/state/run-title.ts';
 import type { UnsavedRuns } from '../lifecycle/unsaved-runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { PlaybackActions } from '../playback/playback.ts';
@@ -54,6 +56,15 @@ export function toEditedScenario(
     ...(scenario?.savedAs && { savedAs: scenario.savedAs }),
     ...(scenario?.assignment && { assignment: scenario.assignment }),
   };
+}
+
+const TITLE_FIELD = /"title"\s*:\s*"(?:[^"\\]|\\.)*"/;
+
+/** Returns '' unless the text is JSON. A typed story is kept in `typedText`, which follows the title by itself. */
+function retitleFile(text: string, title: string): string {
+  if (!text.trimStart().startsWith('{')) return '';
+  const field = `"title": ${JSON.stringify(title)}`;
+  return TITLE_FIELD.test(text) ? text.replace(TITLE_FIELD, () => field) : text.replace('{', () => `{ ${field},`);
 }
 
 export function createNotesEditor({ store, notices, session, playback, unsavedRuns }: Dependencies) {
@@ -129,7 +140,16 @@ export function createNotesEditor({ store, notices, session, playback, unsavedRu
       editCaption(part === 'note' ? { note: '', headline: '', focus: undefined } : { question: null });
       offerRestore(scenarioText.removed[part], scenario);
     },
-    setScenarioTitle: (title: string): void => editStory((story) => story, { title }),
+    setScenarioTitle(title: string): void {
+      const state = getState();
+      const { scenario } = state;
+      if (scenario === null || selectShowsSteps(state)) return editStory((story) => story, { title });
+      // A built-in scenario keeps its name, by which its link tells the user's actions from the story's.
+      if (scenario.name !== '') return setState({ scenario: { ...scenario, title } });
+      const text = retitleFile(scenario.text, cleanTitle(title) || clusterTitle(state.serverCount));
+      setState({ scenario: { ...scenario, title, text, ...(text === '' && { isEdited: true }) } });
+      if (scenario.isEdited) unsavedRuns.markOutdated(state);
+    },
     /** Says whether a step is a slide and a panel while it has no caption. */
     markPanel(stepId: number, isPanel: boolean): void {
       const panels = panelsToKeep(getState()) ?? { isAutomatic: false, marks: [] };

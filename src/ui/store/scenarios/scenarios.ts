@@ -12,6 +12,7 @@ import type { StoredRun } from '../run/stored-run.ts';
 import type { SliceStore } from '../slice.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 import type { ViewState } from '../view/state.ts';
+import { bookmarkNotesOnBranch, hasBookmarkAmongTurningPoints, turningPointChoices } from './captions.ts';
 import { COMPLETED_SCENARIOS_KEY, type CompletionDependencies } from './completion.ts';
 import { createScenarioRunner, toEndingRun, toScenarioRun } from './runner.ts';
 import type { ScenarioState } from './state.ts';
@@ -116,15 +117,13 @@ export function createScenarios({
      */
     async fetchScenarioText(title: string, panelNotes?: readonly AutomaticSlide[]): Promise<string> {
       const state = store.getState();
-      const { bookmarks, branch, scenario } = state;
+      const { scenario } = state;
       const fileInReader = lessonRestrictions.getFileInReader();
       if (fileInReader) return fileInReader;
-      const otherNotes = [
-        ...bookmarks.flatMap(({ moment, note, ...bookmark }) =>
-          bookmark.branch === branch && note !== '' ? { moment, note } : [],
-        ),
-        ...(panelNotes ?? []),
-      ].map((note) => ({ ...note, question: null }));
+      const otherNotes = [...bookmarkNotesOnBranch(state), ...(panelNotes ?? [])].map((note) => ({
+        ...note,
+        question: null,
+      }));
       const isTyped = scenario?.typedText !== undefined && !panelNotes && !lessonRestrictions.isLessonOpen();
       const typedText = isTyped && (await (await loadStoryText()).fetchWholeText(otherNotes));
       if (typedText) return typedText;
@@ -132,7 +131,8 @@ export function createScenarios({
         otherNotes.length > 0 || lessonRestrictions.isLessonOpen() ? '' : unchangedText(state, title);
       if (originalText) return originalText;
       const notes = [...notesToExport(state), ...otherNotes];
-      const panels = panelNotes ? undefined : panelsToStore(scenario);
+      const choices = hasBookmarkAmongTurningPoints(state) ? turningPointChoices(state) : panelsToStore(scenario);
+      const panels = panelNotes ? undefined : choices;
       const serverNames = scenario?.serverNames;
       const reply = await session.request({
         type: 'exportScenario',

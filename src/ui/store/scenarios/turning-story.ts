@@ -13,7 +13,8 @@ export async function loadTurningStory(
 ): Promise<TurningStory | undefined> {
   const { panels, serverNames } = state.scenario ?? {};
   const captions = [
-    ...notesToExport(state).filter(({ stepId }) => stepId === undefined),
+    // Links and files keep a headline or a picture only with a note or a question.
+    ...notesToExport(state).filter(({ stepId, note, question }) => stepId === undefined && (note !== '' || question)),
     ...bookmarkNotesOnBranch(state),
   ]
     .sort((a, b) => a.moment.events - b.moment.events)

@@ -18,7 +18,7 @@ import {
 } from '#ui/store/viewports/timeline.ts';
 import { OverviewBars, OverviewMarks } from './overview-layers.tsx';
 import styles from './RunOverview.module.css';
-import { endsOnManualClock } from '#ui/store/run/position.ts';
+import { endsOnManualClock } from '#formats/manual-clock.ts';
 import { playbackText } from './text.ts';
 
 const SIZE_UNTIL_MEASURED = { width: 340, height: 44 };

@@ -54,8 +54,12 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
   const [output, setOutput] = useState<Output>(() => (useStore.getState().dialog === 'export' ? 'figure' : 'link'));
   const [chosenTarget, setOpensAt] = useState<LinkStart | null>(null);
   const story = useStory();
-  const opensAt = useStore((state) => chosenTarget ?? defaultLinkTarget(state, story?.lesson, output === 'embed'));
-  const linkOpensAt = useStore((state) => namedTarget(state, chosenTarget ?? defaultLinkTarget(state, story?.lesson)));
+  // The default target must not change once the user has taken the link, even if the slides arrive later.
+  const [taken, setTaken] = useState<{ readonly story: typeof story }>();
+  const keepTarget = (): void => setTaken(taken ?? { story });
+  const slides = (taken ? taken.story : story)?.lesson;
+  const opensAt = useStore((state) => chosenTarget ?? defaultLinkTarget(state, slides, output === 'embed'));
+  const linkOpensAt = useStore((state) => namedTarget(state, chosenTarget ?? defaultLinkTarget(state, slides)));
   const opensPlayground = useStore((state) => opensWithoutSlides(state, opensAt, output === 'embed'));
   const hasSlidesOnlyInEmbed = useStore((state) => !opensPlayground && opensWithoutSlides(state, opensAt, false));
   const currentTime = useStore((state) => state.currentTime);
@@ -86,8 +90,11 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
     <Button
       {...(isPrimary && { variant: 'primary', ref: markInitialFocus })}
       unavailable={text === ''}
-      // The fallback for a blocked clipboard needs the field of this row.
-      onClick={() => void setTimeout(() => void copy(text))}
+      onClick={() => {
+        keepTarget();
+        // The fallback for a blocked clipboard needs the field of this row.
+        setTimeout(() => void copy(text));
+      }}
     >
       {copyStatus === 'copied' && copiedText === text ? shareText.copied : label}
     </Button>
@@ -170,6 +177,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
                   aria-label={output === 'link' ? shareText.link : shareText.embedName}
                   aria-busy={linkState.isLoading}
                   value={copyStatus === 'blocked' ? copiedText : output === 'link' ? url : code}
+                  onCopy={keepTarget}
                   onFocus={({ currentTarget }) => currentTarget.select()}
                 />
                 {output === 'link' ? (

@@ -13,7 +13,7 @@ import { fetchStaticFigure, type StaticFigure } from '#ui/components/file-export
 import { useViewedKind } from '#ui/components/figure/viewed-kind.ts';
 import { ExportStatus } from '#ui/components/file-export/ExportStatus.tsx';
 import { fileExportText } from '#ui/components/file-export/text.ts';
-import { useExportJob } from '#ui/components/file-export/use-export-job.ts';
+import { ExportProblem, useExportJob } from '#ui/components/file-export/use-export-job.ts';
 import { BlockPicture } from '#ui/components/figure/BlockPicture.tsx';
 import { LifelineNames } from '#ui/components/figure/LifelineNames.tsx';
 import { exportFileName } from '#ui/components/image-export/files.ts';
@@ -54,15 +54,19 @@ export function WholeStory({ story, onClose }: Props): ReactNode {
   const listsSlides = lesson.tellsTurningPoints === true;
   const kind =
     chosenKind ?? (listsSlides ? 'slides' : bug || (scenario.figure === 'pair' && hasRuleOff) ? 'pair' : 'story');
-  const figureKind = kind === 'pair' ? kind : 'story';
-  const [figure] = useAsyncResult(useCallback(() => fetchStaticFigure(lesson.title, figureKind), [lesson, figureKind]));
+  const [figure] = useAsyncResult(
+    useCallback(async () => (kind === 'slides' ? undefined : fetchStaticFigure(lesson.title, kind)), [lesson, kind]),
+  );
   useViewedKind(figure?.choice?.kind);
   const hasUntoldBranches =
     scenario.text === '' && ((branches as StoredBranches | null)?.list.length ?? 1) > 1 + reader!.endingSources.size;
   const job = useExportJob();
-  async function save({ choice, source }: StaticFigure): Promise<string> {
-    const name = exportFileName(useStore.getState(), 'svg', choice!.kind === 'pair' ? 'rule-pair' : 'figure');
-    await (await import('#ui/components/figure/figure-file.ts')).saveFigure(choice!, source, 'svg', name);
+  async function save(): Promise<string> {
+    const saved = figure ?? (await fetchStaticFigure(lesson.title, 'story'));
+    if (!saved?.choice) throw new ExportProblem(saved?.problem ?? fileExportText.simulationFailed);
+    const { choice, source } = saved;
+    const name = exportFileName(useStore.getState(), 'svg', choice.kind === 'pair' ? 'rule-pair' : 'figure');
+    await (await import('#ui/components/figure/figure-file.ts')).saveFigure(choice, source, 'svg', name);
     return name;
   }
   function replay(): void {
@@ -87,7 +91,7 @@ export function WholeStory({ story, onClose }: Props): ReactNode {
         )
       }
       tools={
-        <Button unavailable={!figure?.choice} onClick={() => void job.start(() => save(figure!))}>
+        <Button unavailable={kind !== 'slides' && !figure?.choice} onClick={() => void job.start(save)}>
           {readerText.saveFigure}
         </Button>
       }

@@ -44,10 +44,13 @@ export function tellTurningStory(history: History, { captions, marks, serverName
   return { title: captions.some(({ question }) => question) ? '' : title, story };
 }
 
-/** The author may have chosen only the text, or only the picture. */
-function withCaption({ headline, note, focus, mainView }: TurningSlide, caption: StoryStep): StoryStep {
-  const hasText = Boolean(caption.note || caption.headline || caption.question);
-  return { ...caption, ...(!hasText && { headline, note }), ...(!caption.focus && { focus, mainView }) };
+/** A question gets no generated headline, which could give its answer away. */
+function withCaption({ headline, focus, mainView }: TurningSlide, caption: StoryStep): StoryStep {
+  return {
+    ...caption,
+    ...(!caption.question && { generatedHeadline: headline }),
+    ...(!caption.focus && { focus, mainView }),
+  };
 }
 
 export const turningStoryOfFile = ({

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { panelLabel } from '#figures/story/panel-label.ts';
 import { useStoreFields } from '#ui/hooks/use-store-fields.ts';
 import { actions, selectShowsSteps, type StoryStep, useStore } from '#ui/store/index.ts';
@@ -36,27 +36,38 @@ export function usePanels(): (note: StoryStep | undefined, events: number) => Li
     (state) =>
       selectShowsSteps(state) &&
       (hasBegun || (listsSlides && state.eventCount < state.recordedEnd.events)) &&
-      // Typing a caption doesn't change this.
-      JSON.stringify([state.scenario?.panels, story.map(({ moment, question }) => [moment.events, question !== null])]),
+      // Only a caption's first letter changes this.
+      JSON.stringify([
+        state.scenario?.panels,
+        story.map(({ moment, note, question }) => [moment.events, note !== '', question !== null]),
+      ]),
   );
   const [fetched, setFetched] = useState<readonly UncaptionedPanel[]>(NONE);
+  const fetchedFor = useRef<readonly unknown[]>(NONE);
   useEffect(() => {
-    let isCurrent = choices !== false;
+    const inputs = [choices, stepRows, listsSlides];
+    let isCurrent = choices !== false && inputs.some((input, i) => input !== fetchedFor.current[i]);
     if (isCurrent)
-      void (listsSlides ? fetchUncaptionedSlides() : actions.fetchUncaptionedPanels()).then(
-        (panels) => isCurrent && setFetched(panels),
-      );
+      void (listsSlides ? fetchUncaptionedSlides() : actions.fetchUncaptionedPanels()).then((panels) => {
+        if (!isCurrent) return;
+        fetchedFor.current = inputs;
+        setFetched(panels);
+      });
     return () => void (isCurrent = false);
   }, [choices, stepRows, listsSlides]);
   const uncaptioned = choices === false ? NONE : fetched;
   return useMemo(() => {
-    const captioned = new Set(story.map(({ moment }) => moment.events));
-    const panels = [...story, ...uncaptioned.filter(({ moment }) => !captioned.has(moment.events))].sort(
+    const captions = story.filter(({ note, question }) => !listsSlides || note !== '' || question !== null);
+    const captioned = new Set(captions.map(({ moment }) => moment.events));
+    const panels = [...captions, ...uncaptioned.filter(({ moment }) => !captioned.has(moment.events))].sort(
       (a, b) => a.moment.events - b.moment.events,
     );
     const texts = panels.map(({ note }) => note);
     return (note, events) => {
-      const position = note ? panels.indexOf(note) : panels.findIndex(({ moment }) => moment.events === events);
+      const position =
+        note && captions.includes(note)
+          ? panels.indexOf(note)
+          : panels.findIndex(({ moment }) => moment.events === events);
       if (position < 0) return undefined;
       const label = !listsSlides ? panelLabel(position, texts) : hasBegun ? listText.slide(position + 1) : '';
       return { label, text: texts[position]! };

@@ -1,4 +1,4 @@
-import { findLinkedMoment } from '#content/plans/linked-moment.ts';
+import { findQuestionPicture } from '#content/plans/linked-moment.ts';
 import { toItemLink } from '#content/plans/links.ts';
 import { addItems } from '#formats/plan/editing.ts';
 import type { OwnQuestionItem } from '#formats/plan/types.ts';
@@ -32,7 +32,7 @@ export function QuestionDialog({ target, onClose }: { readonly target: QuestionT
   async function save(question: EditedQuestion, pictureLink: string): Promise<string> {
     const picture = pictureLink === '' ? null : toItemLink(pictureLink);
     if (picture !== null) {
-      const moment = await findLinkedMoment(picture, actions.simulateScenarioWithoutOpening);
+      const moment = await findQuestionPicture(picture, actions.simulateScenarioWithoutOpening);
       if ('problem' in moment) return planText.badPicture(moment.problem);
     }
     const item: OwnQuestionItem = { kind: 'question', ...question, ...(picture !== null && { picture }) };
