@@ -39,10 +39,10 @@ test('nothing explains the run until the question is answered', async () => {
   await playToQuestion();
   const supportingSentence = () => screen.getByRole('heading', { level: 1 }).nextElementSibling;
   expect(supportingSentence()).toHaveTextContent('The summary is hidden');
-  expect(screen.queryByRole('group', { name: 'Why?' })).toBeNull();
+  expect(screen.queryByRole('group', { name: /^(Why\?|The story so far)$/ })).toBeNull();
   await user.click(button('Show answer'));
   expect(supportingSentence()).not.toHaveTextContent('The summary is hidden');
-  expect(await screen.findByRole('group', { name: 'Why?' })).toBeVisible();
+  await waitUntil(() => expect(screen.getByRole('group', { name: 'The story so far' })).toBeVisible());
 });
 
 test('a teacher can show the answer without choosing one, and Escape hides it again', async () => {
