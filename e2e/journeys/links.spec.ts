@@ -123,6 +123,8 @@ test('a truncated link shows an error, can be copied, and falls back to the defa
   await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
   const { link } = await readShareDialog(page);
   const truncatedLink = link.slice(0, -9);
+  // A broken link makes the page look for a new version in this file, which the journeys' build lacks.
+  await page.route('**/sw.js', (route) => route.fulfill({ body: '' }));
   await page.goto('about:blank');
   await page.goto(truncatedLink);
   await expect(notices(page)).toContainText('The default run is shown instead.');
