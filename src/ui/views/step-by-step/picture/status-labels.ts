@@ -14,11 +14,14 @@ export function withStatusLabels(scene: Scene, isBesideLogs = false): Scene {
   // The view's list is indexed by id.
   const view = { ...scene, serverCount: scene.servers.length, servers: [scene.servers[0]!, ...scene.servers] };
   const hasBallot = scene.tally.decisions.length > 0;
+  // On a phone, the compared logs take the place of the ballot, which shows the denial.
+  const [candidate, voter] = scene.comparedLogs ?? [];
   const notes = scene.servers.map((server) => {
     const text = server.status === 'up' ? statusText(view, server, hasBallot) : '';
     const status = text ? [{ text, isOptional: text !== voteText(server) }] : [];
     const own = scene.serverNotes![server.id]!.filter(({ isInLogs }) => !(isInLogs && isBesideLogs));
-    return [server.id, [...sideCount(view, server), ...own, ...status]];
+    const denial = server.id === voter?.server ? [{ text: `Denies S${candidate!.server}`, isBold: true }] : [];
+    return [server.id, [...denial, ...sideCount(view, server), ...own, ...status]];
   });
   const staleLeaders = scene.servers.filter((server) => isStaleLeader(server, view)).map(({ id }) => id);
   return { ...scene, isStepByStep: true, staleLeaders, serverNotes: Object.fromEntries(notes) };
