@@ -42,7 +42,9 @@ function entriesIn({ persistent: { log } }: Server): readonly Entry[] {
   return Array.from({ length: log.length }, (_, i) => entryAt(log, log.base.index + i + 1)!);
 }
 
-const stores = ({ persistent }: Server, { index, term }: Entry): boolean => termAt(persistent.log, index) === term;
+/** Two leaders of one term can put different entries at one index. A snapshot keeps only the term of its last entry. */
+const stores = ({ persistent: { log } }: Server, entry: Entry): boolean =>
+  termAt(log, entry.index) === entry.term && entryText(entryAt(log, entry.index) ?? entry) === entryText(entry);
 const gainedEntries = (event: SimEvent): readonly Entry[] =>
   event.before && logAfter(event) !== event.before.persistent.log
     ? entriesIn(event.beforeCompaction ?? event.after!).filter((entry) => !stores(event.before!, entry))
