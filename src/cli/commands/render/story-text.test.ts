@@ -10,13 +10,18 @@ import { shownHistory } from '#history/index.ts';
 import { playRandomSteps } from '#history/testing/random-steps.ts';
 import { runTitle } from '#narration/state/run-title.ts';
 import { parseRun } from '#sim/index.ts';
+import { eventually } from '#ui/store/testing/eventually.ts';
 import { reload, settle, take } from '#ui/store/testing/steps.ts';
 import { startTestStore, type TestStore } from '#ui/store/testing/test-store.ts';
 import { readSource } from '../../input.ts';
 import { storyTextOf } from './story-text.ts';
 import { STORY_LINKS } from './testing/story-links.ts';
 
-const openLink = (link: string) => startTestStore((environment) => (environment.hash = link.replace(/^#/, '')));
+async function openLink(link: string): Promise<TestStore> {
+  const page = await startTestStore((environment) => (environment.hash = link.replace(/^#/, '')));
+  await eventually(() => expect(page.state().isOpeningStory).toBe(false));
+  return page;
+}
 const linkOf = async ({ actions }: TestStore) => (await actions.fetchLink('moment'))!.hash;
 
 function randomSteps(seed: number, count: number): SharedRun {

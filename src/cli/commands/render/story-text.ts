@@ -3,16 +3,18 @@ import { findLibraryScenario } from '#content/scenarios/index.ts';
 import { scenarioOfLink } from '#formats/link/linked-scenario.ts';
 import { notesToExport, panelsToStore, unchangedText } from '#formats/scenario/exported-story.ts';
 import { readScenario, runScenario } from '#formats/scenario/index.ts';
+import { allowsTurningPoints } from '#formats/scenario/panel-choices.ts';
 import type { RunScenario, StoryState } from '#formats/scenario/story-on-branch.ts';
 import type { ReplayInput } from '#grading/replay/input.ts';
 import { playInput } from '#grading/replay/playback.ts';
 import { shownHistory } from '#history/branches/branch.ts';
 import { restoreBranches } from '#history/branches/restore.ts';
 import { FIRST_BRANCH } from '#history/branches/types.ts';
-import { endMoment, worldAt } from '#history/index.ts';
-import { runTitle } from '#narration/state/run-title.ts';
+import { endMoment, type History, worldAt } from '#history/index.ts';
+import { clusterTitle } from '#narration/state/run-title.ts';
 import { SIMULATOR_VERSION } from '#sim/index.ts';
 import { exportScenario } from '#workers/simulation/queries/scenario-export.ts';
+import { tellTurningStory } from '#workers/simulation/story-text/turning-story.ts';
 
 export async function storyTextOf(input: ReplayInput): Promise<string> {
   if (input.kind === 'scenario') return input.embeddedText ?? input.text;
@@ -26,7 +28,10 @@ export async function storyTextOf(input: ReplayInput): Promise<string> {
   const scenario = sharedRun ? await scenarioOfLink(sharedRun, async (name) => playLibraryScenario(name)) : null;
   const { list: branches = [], shownId: branch = FIRST_BRANCH } = sharedRun?.branches ?? {};
   const state: StoryState = { scenario, run, recordedEnd: endMoment(history), branches, branch };
-  const title = runTitle({ scenario, serverCount: worldAt(history, input.end ?? state.recordedEnd).nodes.length });
+  const title =
+    scenario?.title ||
+    mainTurningPoint(history, scenario) ||
+    clusterTitle(worldAt(history, input.end ?? state.recordedEnd).nodes.length);
   return (
     unchangedText(state, title) ||
     exportScenario(
@@ -42,6 +47,13 @@ export async function storyTextOf(input: ReplayInput): Promise<string> {
       restored?.list,
     )
   );
+}
+
+/** Returns '' unless the link has captions among its turning points, and so opens as slides under that title. */
+function mainTurningPoint(history: History, scenario: RunScenario | null): string {
+  if (!scenario?.panels?.hasTurningPoints || !allowsTurningPoints(scenario, endMoment(history))) return '';
+  const { story: captions, serverNames } = scenario;
+  return captions.length === 0 ? '' : tellTurningStory(history, { captions, marks: [], serverNames }).title;
 }
 
 function playLibraryScenario(name: string): RunScenario | null {
