@@ -12,6 +12,8 @@ test('by mouse: a wrong prediction leads to an explanation with an optional repl
   page,
 }) => {
   const lesson = new Lesson(page);
+  // Teach looks for the package's download in this file, which the journeys' build lacks.
+  await page.route('**/cli.json', (route) => route.fulfill({ json: {} }));
   // Only a teacher can poll the class.
   await page.goto('./#teach');
   await expect(page.getByRole('heading', { level: 1, name: 'Teach' })).toBeVisible();

@@ -22,7 +22,7 @@ export const test = base.extend<{ pageErrors: string[]; showsBuiltFirstSlide: bo
       const pageErrors: string[] = [];
       const siteOrigin = new URL(baseURL ?? '').origin;
       context.on('console', (message) => {
-        if (message.type() === 'error') pageErrors.push(`console error: ${message.text()}`);
+        if (message.type() === 'error') pageErrors.push(`console error: ${message.text()} (${message.location().url})`);
       });
       context.on('weberror', (error) => pageErrors.push(`uncaught: ${error.error().stack ?? error.error().message}`));
       context.on('request', (request) => {
