@@ -103,6 +103,14 @@ describe('the slides of steps', () => {
     );
   });
 
+  test('name and mark every voter that denies in that step, and not only those that decide the loss', () => {
+    const behind = ['elect S2', 'crash S5', 'write', 'replicate', 'crash S2', 'restart S5'];
+    const { note, focus } = tellStory(...behind, 'ask everyone to vote for S5').slides.at(-1)!;
+    expect(note).toMatch(/^S1, S3 and S4 deny their votes/);
+    expect(new Set(focus.entries!.map(({ server }) => server))).toEqual(new Set([1, 3, 4]));
+    expect(tellStory(...behind, 'ask S1 and S3 to vote for S5').texts.at(-1)).toContain('| S1 and S3 deny their votes');
+  });
+
   test('name that loss also if a denial for another reason comes last, and count it once', () => {
     const behind = ['elect S1', 'replicate', 'write', 'replicate to S2', 'timeout S5', 'timeout S3'];
     const denials = ['deliver S5 -> S1', 'deliver S5 -> S2'];

@@ -1,9 +1,10 @@
 import { currentSplitVote } from '#sim/analysis/split-vote.ts';
+import { defeatAsOf, handlesMessage } from '../news/defeats.ts';
 import { actionFrom, momentAfterAction } from '../record/action-extent.ts';
 import type { History } from '../record/history.ts';
 import { type Moment, RUN_START } from '../record/moment.ts';
 import { endMoment } from '../record/navigation.ts';
-import { worldAt } from '../record/replay.ts';
+import { eventsBetween, worldAt } from '../record/replay.ts';
 import { foldOccurrences } from './fold.ts';
 import { occurrencesBefore } from './scan.ts';
 import type { TurningPoint } from './types.ts';
@@ -27,6 +28,18 @@ export function findTurningPoints(
     const limit = Math.min(end.events, (points[i + 1]?.moment.events ?? Infinity) - 1);
     if (moment.events > limit || moment.events < point.moment.events) return point;
     const { kind, term } = point.main;
-    return kind === 'split' && currentSplitVote(worldAt(history, moment))?.term !== term ? point : { ...point, moment };
+    if (kind === 'split' && currentSplitVote(worldAt(history, moment))?.term !== term) return point;
+    return { ...(kind === 'defeat' ? withLaterDenials(history, point, moment) : point), moment };
   });
+}
+
+/** More voters may have denied their votes by `end`, and the picture shows them. */
+function withLaterDenials(history: History, point: TurningPoint, end: Moment): TurningPoint {
+  const last = eventsBetween(history, point.main.moment, end).findLast(
+    (event) => handlesMessage(event) && event.envelope!.from === point.main.server,
+  );
+  const defeat = last && defeatAsOf(history, last);
+  if (defeat?.term !== point.main.term || defeat.missingVotes[0]?.reason !== 'logNotUpToDate') return point;
+  const main = { ...point.main, news: { ...point.main.news, defeat } };
+  return { ...point, main, parts: point.parts.map((part) => (part === point.main ? main : part)) };
 }

@@ -48,14 +48,9 @@ function stepDownSentence({ point }: Telling): string {
 }
 
 export function defeatText(telling: Telling): PointText {
-  const { point, view } = telling;
+  const { point } = telling;
   const { main } = point;
-  // By the end of a step, more voters may have answered.
-  const stepNews = main.step === null ? null : view().news.top;
-  const { text, why } = playgroundHeading(
-    main,
-    stepNews?.row.id === main.news.row.id && stepNews.defeat ? { defeat: stepNews.defeat } : {},
-  );
+  const { text, why } = playgroundHeading(main);
   const attempts = partsOf(point, 'defeat').length;
   return {
     text,
