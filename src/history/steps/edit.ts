@@ -2,8 +2,8 @@
  * Takes and deletes steps. The steps after the change are played again. From the first that no longer works, they stay in
  * the run as skipped steps, which a later edit may bring back.
  */
-import type { Run } from '#sim/state/types.ts';
-import type { StepCommand } from '#sim/state/world.ts';
+import type { Run, RunCommand } from '#sim/state/types.ts';
+import type { StepCommand, World } from '#sim/state/world.ts';
 import { decodeStep, MAX_STEPS, parseStep, type UnparsedStep } from '#sim/steps/definitions.ts';
 import { type ExampleId, exampleSteps } from '#sim/steps/examples.ts';
 import { type Expansion, expandStep, skipStep, type StepName } from '#sim/steps/expand.ts';
@@ -97,6 +97,30 @@ export function takeStep(branches: Branches, { step, minId, joinsPrevious = fals
   }
   const { title } = (expansion.commands[0] as StepCommand).args;
   return rewrite(branches, { title, from, to: point, expansion });
+}
+
+/** Takes the steps that `stepsFrom` yields as one change, which a single undo reverts. `world` returns the state so far. */
+export function takeStepsTogether(
+  branches: Branches,
+  { title, minId }: { readonly title: string; readonly minId: number },
+  stepsFrom: (world: () => World) => Iterable<UnparsedStep>,
+): EditResult {
+  const { history } = shownBranch(branches);
+  const actions = listActions(history);
+  const point = insertionPoint(history, actions);
+  const trial = forkHistory(history, point);
+  const commands: RunCommand[] = [];
+  let room = MAX_STEPS - actions.filter(isStep).length;
+  let id = Math.max(minId - 1, highestStepId(branches));
+  for (const step of stepsFrom(() => trial.world)) {
+    if (room-- === 0) return { ok: false, problem: TOO_MANY_STEPS };
+    const expansion = expandStep(trial.world, step, ++id);
+    if (!expansion.ok) return expansion;
+    recordExpansion(trial, expansion);
+    commands.push(...expansion.commands);
+  }
+  branches.lastStepId = id;
+  return rewrite(branches, { title, from: point, to: point, expansion: { commands, end: currentMoment(trial) } });
 }
 
 /** Adds an example's steps after the present, which stays where it is. A single undo removes them all. */

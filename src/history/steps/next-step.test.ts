@@ -4,6 +4,7 @@ import { messagesInFlight } from '#sim/network/network.ts';
 import type { StepInput } from '#sim/steps/definitions.ts';
 import { type NextStep, nextStep } from '#sim/steps/next-step.ts';
 import { type Branches, shownHistory } from '../branches/branch.ts';
+import { redo, undo } from '../branches/undo.ts';
 import {
   type Changes,
   crash,
@@ -78,6 +79,22 @@ test('late votes and rounds that only succeed take one press, which leaves no me
   const oneRound = ['Replicate to all', 'fault: Crash S1'];
   expect(follow(after([...settled, { name: 'heartbeat', args: { server: 1 } }]))).toEqual(oneRound);
   expect(follow(after([crash(5), ...settled, restart(5)]))).toEqual(oneRound);
+});
+
+test('one undo reverts the press that delivers the late votes and replicates, and no more', () => {
+  const branches = after([]);
+  while (!nextOf(branches)!.followsLateVotes) takeNextStep(branches, 1);
+  const before = transcriptOf(branches);
+  takeNextStep(branches, 1);
+  const pressed = transcriptOf(branches);
+  expect(pressed).toHaveLength(before.length + 3);
+  takeNextStep(branches, 1);
+  for (const expected of [pressed, before]) {
+    undo(branches);
+    expect(transcriptOf(branches)).toEqual(expected);
+  }
+  redo(branches);
+  expect(transcriptOf(branches)).toEqual(pressed);
 });
 
 test('each message of a repair has its own step, after one for the other followers', () => {
