@@ -13,7 +13,7 @@ import { selectEventServers, selectNewEntries } from './news-marks.ts';
 import { selectIsTask, selectNewStep } from './next/next-action.ts';
 import { shownClients } from './shown-clients.ts';
 import { withStatusLabels } from './status-labels.ts';
-import { selectShowsRace, withTimerRace } from './timer-race.ts';
+import { selectNextTimeout, withTimerRace } from './timer-race.ts';
 import type { ServerChoice } from './use-server-choice.ts';
 import type { AnimatedStepView } from './use-step-view.ts';
 
@@ -31,7 +31,7 @@ export function useStepScene(
   // After a move through the steps, the old scene keeps its marks until the new one has arrived.
   const [marks, setMarks] = useState(current);
   if (marks !== current && (view.isSettled || view.isAnimating || choice)) setMarks(current);
-  const { eventServers, newEntries, comparedLogs, showsTimers, nextMessage } = marks;
+  const { eventServers, newEntries, comparedLogs, nextTimeout, nextMessage } = marks;
   const isPhone = useIsNarrowWindow();
   const isTask = useStore(selectIsTask);
   const hidesLeftovers = useStore(selectHidesLeftovers);
@@ -46,7 +46,6 @@ export function useStepScene(
       eventServers,
       newEntries,
       comparedLogs,
-      showsTimers,
       messages: [...endedMessages, ...scene.messages],
       ...(hidesBallot && { tally: { ...scene.tally, decisions: [] } }),
       ...(!isTask && { nextMessage }),
@@ -55,19 +54,16 @@ export function useStepScene(
     const waitingClients = shownClients(source).filter(
       ({ request }) => request !== '' || source.tally.decisions.length === 0,
     );
-    return adaptScene(
-      hidesLeftovers ? withoutLeftovers(source) : { ...source, waitingClients },
-      notes,
-      onlyView,
-      isPhone,
-    );
+    const shown = hidesLeftovers ? withoutLeftovers(source) : { ...source, waitingClients };
+    const labeled = withStatusLabels(shown, onlyView !== 'cluster');
+    return adaptScene(nextTimeout === null ? labeled : withTimerRace(labeled, nextTimeout, isPhone), notes, onlyView);
   }, [
     scene,
     endedMessages,
     eventServers,
     newEntries,
     comparedLogs,
-    showsTimers,
+    nextTimeout,
     nextMessage,
     isTask,
     hidesLeftovers,
@@ -82,18 +78,18 @@ export function useStepScene(
 const selectMarks = (
   state: State,
   areShown: boolean,
-): Required<Pick<Scene, 'eventServers' | 'newEntries' | 'comparedLogs' | 'showsTimers' | 'nextMessage'>> => ({
+): Required<Pick<Scene, 'eventServers' | 'newEntries' | 'comparedLogs' | 'nextMessage'>> & {
+  readonly nextTimeout: number | null;
+} => ({
   eventServers: areShown ? selectEventServers(state) : [],
   newEntries: areShown ? selectNewEntries(state) : [],
   comparedLogs: areShown ? comparedLogEnds(selectRecentNews(state), state) : [],
-  showsTimers: areShown && selectShowsRace(state),
+  nextTimeout: areShown ? selectNextTimeout(state) : null,
   nextMessage: areShown ? (selectNewStep(state)?.message ?? null) : null,
 });
 
 /** `notes` replaces the text next to some servers. */
-function adaptScene(source: Scene, notes: Scene['serverNotes'], onlyView: OnlyView, isPhone: boolean): Scene {
-  const withStatus = withStatusLabels(source, onlyView !== 'cluster');
-  const labeled = source.showsTimers ? withTimerRace(withStatus, isPhone) : withStatus;
+function adaptScene(labeled: Scene, notes: Scene['serverNotes'], onlyView: OnlyView): Scene {
   const scene = { ...labeled, serverNotes: { ...labeled.serverNotes, ...notes } };
   if (onlyView === undefined) return scene;
   const part = sceneForView(scene, onlyView);
