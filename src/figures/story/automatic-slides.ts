@@ -1,19 +1,14 @@
 /** Writes the text of the slides that have no caption. A figure has room for the whole text of `uncaptioned-panels.ts`. */
 import type { StoryStep } from '#formats/scenario/types.ts';
 import { type Moment, RUN_START } from '#history/record/moment.ts';
-import type { StoryRow } from '#history/steps/story-rows.ts';
 import { tellSection, type TurningSource } from './turning-slides.ts';
-
-export interface SlideSource extends TurningSource {
-  readonly rows: readonly StoryRow[];
-}
 
 type Slide = Pick<StoryStep, 'index' | 'moment' | 'note' | 'headline'>;
 
 /** Gives a headline and a note to each step of the story that has no index, and so no caption. */
 export const withAutomaticText = <Step extends Slide>(
   story: readonly Step[],
-  source: SlideSource,
+  source: TurningSource,
   start: Moment = RUN_START,
 ): readonly Step[] =>
   story.map((step, i) => {

@@ -157,6 +157,9 @@ describe('the slides of steps', () => {
     expect(tellStory(...S3_BEHIND, 'snapshot S1', 'restart S3', 'replicate').headings.at(-1)).toBe(
       'S3 installs a snapshot of entries 1 to 3',
     );
+    const heartbeat = ['servers: 3', 'elect S1', 'write', 'replicate to S2', 'crash S1', 'elect S2'];
+    expect(tellStory(...heartbeat).headings.at(-1)).toBe('S2 wins the election');
+    expect(tellStory(...heartbeat, 'deliver from S2 to S3').headings.at(-1)).toBe('S3 rejects S2’s AppendEntries');
   });
 
   test('say that a server is reconnected before it commits', () => {

@@ -9,7 +9,7 @@ import type { Moment } from '#history/record/moment.ts';
 import { worldAt } from '#history/record/replay.ts';
 import { findTurningPoints } from '#history/turning-points/find.ts';
 import { byImportance } from '#history/turning-points/importance.ts';
-import { outlineOf, type ToldPoint } from '#history/turning-points/outline.ts';
+import { isFinalResult, outlineOf, type ToldPoint } from '#history/turning-points/outline.ts';
 import { entriesOf, partsOf, serversOf, type TurningPoint } from '#history/turning-points/types.ts';
 import type { EventHeading } from '#narration/news/event-heading.ts';
 import { headingOf, type HeadingView } from '#narration/news/heading.ts';
@@ -103,7 +103,7 @@ function tellClosing(source: TurningSource, end: Moment): TurningSlide {
   const state = stateAt(source, end);
   const { top } = state.view().news;
   const picture = pictureOfState(state);
-  return top?.catchUps
+  return isFinalResult(top)
     ? slideOf(
         source,
         end,

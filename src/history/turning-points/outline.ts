@@ -1,6 +1,7 @@
 /** Chooses which of a run's turning points get a slide. */
 import { EventMark } from '#sim/state/types.ts';
 import { newsAt } from '../news/present.ts';
+import type { EventNews } from '../news/types.ts';
 import { findNextEvent } from '../queries/event-search.ts';
 import { forkHistory } from '../record/fork.ts';
 import type { History } from '../record/history.ts';
@@ -153,6 +154,10 @@ function needsClosing(history: History, last: TurningPoint | undefined): boolean
   return (
     isReading ||
     isElecting ||
-    (end.isClockManual && newsAt(forkHistory(history, endMoment(history))).top?.catchUps !== undefined)
+    (end.isClockManual && isFinalResult(newsAt(forkHistory(history, endMoment(history))).top))
   );
 }
+
+/** Whether the news of a run's last step is why the run was shared, although it is no turning point. */
+export const isFinalResult = (news: EventNews | null): boolean =>
+  news !== null && (news.catchUps !== undefined || news.row.outcomes.some(({ what }) => what === 'rejectsEntries'));

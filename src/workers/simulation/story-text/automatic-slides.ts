@@ -1,12 +1,13 @@
 /** Adds the slides that have no caption to a story. This module loads on demand. */
-import { type SlideSource, withAutomaticText } from '#figures/story/automatic-slides.ts';
+import { withAutomaticText } from '#figures/story/automatic-slides.ts';
 import { momentOfBegin } from '#figures/story/setup.ts';
+import type { TurningSource } from '#figures/story/turning-slides.ts';
 import { choosePanels, marksByEvents, withUncaptionedPanels } from '#figures/story/uncaptioned-panels.ts';
 import type { ScenarioWithHistory } from '#formats/scenario/runner/script.ts';
 import type { StoryStep } from '#formats/scenario/types.ts';
 import type { ServerNames } from '#formats/server-names.ts';
 import type { History } from '#history/record/history.ts';
-import { listStoryRows, stepEndsOf } from '#history/steps/story-rows.ts';
+import { listStoryRows, stepEndsOf, type StoryRow } from '#history/steps/story-rows.ts';
 import { viewOf } from './cluster-view.ts';
 import type { AutomaticSlide, SlideChoices } from './types.ts';
 
@@ -14,7 +15,7 @@ export function slideSourceOf(
   history: History,
   captions: readonly Pick<StoryStep, 'moment'>[],
   serverNames: ServerNames | undefined,
-): SlideSource {
+): TurningSource & { readonly rows: readonly StoryRow[] } {
   const breaks = captions.map(({ moment }) => moment.events);
   return { history, rows: listStoryRows(history, breaks) ?? [], serverNames, viewOf };
 }
