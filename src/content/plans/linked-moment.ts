@@ -60,7 +60,12 @@ export async function findLinkedMoment(link: string, play: ScenarioSimulator): P
 /** A link to all of a Live run's slides lacks its author's moment, and the run's end could reveal the answer. */
 export async function findQuestionPicture(link: string, play: ScenarioSimulator): Promise<PicturedMoment | Problem> {
   const target = await readLink(link);
-  const lacksMoment = target.kind === 'run' && opensLiveSlides(target) && eventCountOfSlide(target) === undefined;
+  const lacksMoment =
+    target.kind === 'run' &&
+    opensLiveSlides(target) &&
+    eventCountOfSlide(target) === undefined &&
+    // A released plan can have such a link to steps that Live has continued.
+    target.sharedRun.run.commands.every(({ name }) => name !== 'step');
   return lacksMoment ? { problem: planContentText.notAMoment } : findLinkedMoment(link, play);
 }
 
