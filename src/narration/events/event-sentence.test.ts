@@ -1146,7 +1146,7 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
     [
       { what: 'queuedWhilePaused', from: 4, message: 'heartbeat' },
       'The heartbeat from S4 is queued at S3',
-      'S3 is paused and will handle the message when it resumes.',
+      'S3 has stopped, and will handle the message when it resumes.',
       'slow',
       'solid',
     ],

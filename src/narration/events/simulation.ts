@@ -37,7 +37,8 @@ export function simulationSentence(
           message === 'write'
             ? richText`A disk write is pending at ${serverRef(server)}`
             : richText`${MESSAGE_NAMES[message](from, client)} is queued at ${serverRef(server)}`,
-        reason: richText`${serverRef(server)} is paused and will handle the ${message === 'write' ? 'write' : 'message'} when it resumes.`,
+        // The server may be paused or stalled.
+        reason: richText`${serverRef(server)} has stopped, and will handle the ${message === 'write' ? 'write' : 'message'} when it resumes.`,
         // This label appears in the event's row in place of a rule id.
         rule: 'slow',
         mark: 'solid',

@@ -8,19 +8,24 @@ const MAX_NAMES_LENGTH = 22;
 
 export const sizeOf = ({ firstIndex, lastIndex }: EntrySpan): number => lastIndex - firstIndex + 1;
 
-/** "x=5 and x=6", or "entries 4 to 9". A command keeps its case even if it opens a sentence. */
-export function entryNames(span: EntrySpan, { opensSentence = false } = {}): string {
-  const { firstIndex, lastIndex } = span;
-  const entries = span.entries.filter(({ index }) => firstIndex <= index && index <= lastIndex);
+/** Returns '' if the entries are named by index. */
+function commandNames(span: EntrySpan): string {
+  const entries = span.entries.filter(({ index }) => span.firstIndex <= index && index <= span.lastIndex);
   const names = formatList(
     entries.map(({ text }) => commandName(text)),
     'and',
   );
   const areCommands =
     entries.length === sizeOf(span) && entries.every(({ kind, text }) => kind === 'command' && text !== 'register');
-  if (areCommands && names.length <= MAX_NAMES_LENGTH) return names;
-  const range = plainText(entryRangeText(firstIndex, lastIndex));
-  return opensSentence ? capitalize(range) : range;
+  return areCommands && names.length <= MAX_NAMES_LENGTH ? names : '';
+}
+
+export const isNamedByCommands = (span: EntrySpan): boolean => commandNames(span) !== '';
+
+/** "x=5 and x=6", or "entries 4 to 9". A command keeps its case even if it opens a sentence. */
+export function entryNames(span: EntrySpan, { opensSentence = false } = {}): string {
+  const range = plainText(entryRangeText(span.firstIndex, span.lastIndex));
+  return commandNames(span) || (opensSentence ? capitalize(range) : range);
 }
 
 export const committedText = (span: EntrySpan): string =>

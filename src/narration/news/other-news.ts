@@ -1,9 +1,9 @@
 /** Words what else happened in a step or on a slide, for the line below the heading. */
-import type { EventNews, News } from '#history/news/types.ts';
+import type { EntrySpan, EventNews, News } from '#history/news/types.ts';
 import { isStepDown } from '#history/steps/news.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import { capitalize, plural, shortServerNames } from '#sim/util/english.ts';
-import { committedText, entryNames } from './entry-names.ts';
+import { committedText, entryNames, isNamedByCommands } from './entry-names.ts';
 
 const serversOf = (items: readonly EventNews[]): readonly ServerId[] =>
   [...new Set(items.map(({ row }) => row.server))].sort((a, b) => a - b);
@@ -25,6 +25,11 @@ export function deletionText(deletions: readonly EventNews[]): string {
   return `${subjectAndVerb(servers, 'delete')} ${entries}`;
 }
 
+/** “Entry 3 is committed” after “S1 deletes entry 3” would seem to be about the same entry. */
+const hasNameOfDeleted = (span: EntrySpan, items: readonly EventNews[]): boolean =>
+  !isNamedByCommands(span) &&
+  items.some(({ deleted }) => deleted && !isNamedByCommands(deleted) && deleted.firstIndex <= span.lastIndex);
+
 /** Returns '' if the heading says it all. */
 export function otherNewsText(news: EventNews, basis: News['basis']): string {
   const { others = [] } = news;
@@ -44,7 +49,7 @@ export function otherNewsText(news: EventNews, basis: News['basis']): string {
     ),
     ...others.flatMap(({ committed, row }) => {
       if (!committed) return [];
-      return basis === 'raft'
+      return basis === 'raft' && !hasNameOfDeleted(committed, [news, ...others])
         ? committedText(committed)
         : `S${row.server} advances commitIndex to ${committed.lastIndex}`;
     }),

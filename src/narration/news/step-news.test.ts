@@ -249,3 +249,9 @@ describe('a follower', () => {
     expect(reasonOfHeartbeat([...STARTED, isolate(1), WRITE, elect(2), HEAL], 2)).toMatch(/^S1’s log doesn’t match/);
   });
 });
+
+test('a committed entry never has the name of one that the step has deleted', () => {
+  const noOps = [elect(1), isolate(1), elect(2), HEAL, READ];
+  expect(told(3, noOps)).toMatch(/S1 deletes entry 1\. S2 advances commitIndex to 1\.$/);
+  expect(told(3, [elect(1), READ])).toMatch(/Entry 1 is committed\.$/);
+});
