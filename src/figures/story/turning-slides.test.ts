@@ -221,6 +221,13 @@ describe('the slides of Live', () => {
     ]);
   });
 
+  test('don’t let a crashed leader replicate, if its request arrives after the crash', () => {
+    const others: CommandCall[] = [3, 4, 5].map((server) => ['crash', { server }]);
+    const { headings } = tellLive([write('1'), 10, ...others, ['crash', { server: 1 }], 50]);
+    expect(headings).toContain('S1’s earlier AppendEntries delivers x=1 to S2');
+    expect(tellLive([write('1'), 10, ...others, 50]).headings).toContain('S1 replicates x=1 to S2');
+  });
+
   test('fold a streak of timeouts, and make the server’s return the title', () => {
     const { title, headings } = tellLive([isolate(3), 3000, ['healAll', {}], 1000]);
     expect(title).toBe('S3 returns and unseats S1');

@@ -97,8 +97,13 @@ export function writeText({ point: { main, parts }, world }: Telling): PointText
       ? entriesOf(parts.filter((part) => !isCopy(part)))
       : entries.filter((entry) => followers.every((id) => copiesOf(entry).some(({ news }) => news.row.server === id)));
   const committed = entries.filter((entry) => isCommitted(world(), entry));
+  // A request can arrive after its sender has crashed.
+  const sender = `S${main.server}${nodeOf(world(), main.server).status === 'up' ? ' replicates' : '’s earlier AppendEntries delivers'}`;
   return {
-    text: `S${main.server} ${followers.length === 0 ? `appends ${namesOf(named)}` : `replicates ${namesOf(named)} to ${shortServerNames(followers)}`}`,
+    text:
+      followers.length === 0
+        ? `S${main.server} appends ${namesOf(named)}`
+        : `${sender} ${namesOf(named)} to ${shortServerNames(followers)}`,
     why: joinSentences(
       committed.length > 0 &&
         `${entriesThat(committed, 'is', 'are')} committed${nodeOf(world(), main.server).server.volatile.commitIndex < committed[0]!.index ? `, but S${main.server} doesn’t know that` : ''}.`,

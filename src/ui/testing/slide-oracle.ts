@@ -167,7 +167,10 @@ const CLAIMS: readonly Claim[] = [
   ],
   [`(${SERVERS}) (crash|restart)`, (ev, servers, name) => eachDid(servers, ev, (e) => isCommand(e, name))],
   ['(S\\d+) (?:appends|has also accepted) (.*)', (ev, id, names) => eachGained(id, names, ev)],
-  [`S\\d+ replicates (.*) to (${SERVERS})`, (ev, names, servers) => eachGained(servers, names, ev)],
+  [
+    `S\\d+(?: replicates|’s earlier AppendEntries delivers) (.*) to (${SERVERS})`,
+    (ev, names, servers) => eachGained(servers, names, ev),
+  ],
   [
     'No other server has (\\S+) yet',
     (ev, name) => entriesNamed(name, ev).some((entry) => holdersOf(ev.world, entry).join() === `${subjectOf(ev)}`),
