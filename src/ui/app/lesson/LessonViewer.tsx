@@ -1,16 +1,16 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { hasClip, pictureSlideAt } from '#content/lessons/clips.ts';
 import { slideAt } from '#content/lessons/slides.ts';
 import { useClipScreen } from '#ui/components/clip/clock.ts';
 import { SelectableTargets } from '#ui/components/picture/SelectableTargets.tsx';
 import { currentLessonStep, hasRunLeftSlide } from '#ui/components/question/lesson-selectors.ts';
 import { AuthorText, SubscriptText } from '#ui/components/text/SubscriptText.tsx';
+import { HINT } from '#ui/components/viewer/buttons.ts';
 import { viewerText } from '#ui/components/viewer/text.ts';
 import { Viewer } from '#ui/components/viewer/Viewer.tsx';
 import { hasNarrowPicture } from '#ui/geometry/picture-size.ts';
 import { useWindowSize } from '#ui/hooks/use-screen.ts';
 import { useStableResult } from '#ui/hooks/use-stable-result.ts';
-import { Button, icons } from '#ui/kit/controls/index.ts';
 import { ReservedColorTermsContext } from '#ui/kit/glyphs/use-term-color-slot.ts';
 import { actions, type OpenLesson, type State, useStore } from '#ui/store/index.ts';
 import { LessonSummary } from '#ui/views/lesson-player/deferred-parts.ts';
@@ -18,7 +18,8 @@ import { lessonHeadline } from '#ui/views/lesson-player/headlines.ts';
 import { SlidePicture, usePagePicture } from '#ui/views/lesson-player/SlidePicture.tsx';
 import { LessonPlace } from '#ui/views/lesson-player/LessonPlace.tsx';
 import { LessonText } from '#ui/views/lesson-player/LessonText.tsx';
-import { backOf, nextOf, replayOf } from '#ui/views/lesson-player/navigation.ts';
+import { longestLessonTexts } from '#ui/views/lesson-player/longest-texts.ts';
+import { backOf, nextOf, replayOf, swipesOf } from '#ui/views/lesson-player/navigation.ts';
 import { useLessonKeys } from '#ui/views/lesson-player/use-lesson-keys.ts';
 import { useReplayButton } from '#ui/views/lesson-player/use-replay-button.ts';
 import { type Shortcut, shortcuts } from '../keyboard/shortcuts.ts';
@@ -62,7 +63,7 @@ export function LessonViewer({ openLesson }: { readonly openLesson: OpenLesson }
 
 /** A step to read, a question, or its answer. */
 function PictureStep({ openLesson }: { readonly openLesson: OpenLesson }): ReactNode {
-  const { lesson, position } = openLesson;
+  const { lesson, runs, position } = openLesson;
   const { step, part, phase } = position;
   const { question } = currentLessonStep(openLesson);
   const { text, detail, isViolation } = useStore(useStableResult((state: State) => lessonHeadline(state, openLesson)));
@@ -80,6 +81,11 @@ function PictureStep({ openLesson }: { readonly openLesson: OpenLesson }): React
   const textKey = `${lesson.id} ${step} ${part} ${phase}`;
   const [keyOfHint, setKeyOfHint] = useState('');
   const offersHint = phase === 'asking' && question!.hint !== undefined && keyOfHint !== textKey;
+  const offersTry = !offersHint && (offersDetour || (isEmbedded && phase === 'asking'));
+  // Details and a rule's card open below the text, and must not move the picture that the student is pointing at.
+  const showsAside = useStore(
+    ({ selection, selectedRule }) => selectedRule !== '' || (selection.kind !== 'none' && selection.kind !== 'event'),
+  );
   return (
     <Viewer
       headline={<SubscriptText text={text} />}
@@ -87,29 +93,20 @@ function PictureStep({ openLesson }: { readonly openLesson: OpenLesson }): React
       notice={notice && <AuthorText text={`${notice}.`} />}
       textKey={textKey}
       textRoom={question ? 'question' : 'paragraph'}
+      longestTexts={useMemo(() => longestLessonTexts({ lesson, runs }), [lesson, runs])}
+      keepsHeight={showsAside ? 'exactly' : position.answer ? 'atLeast' : undefined}
       picture={
         <SelectableTargets>
           <SlidePicture picture={picture} />
         </SelectableTargets>
       }
       place={<LessonPlace openLesson={openLesson} />}
-      tools={
-        offersHint ? (
-          <Button onClick={() => setKeyOfHint(textKey)}>
-            <icons.Bulb />
-            {viewerText.hint}
-          </Button>
-        ) : (
-          (offersDetour || (isEmbedded && phase === 'asking')) && (
-            <Button variant="quiet" onClick={() => actions.startDetour('run')}>
-              {viewerText.tryIt}
-            </Button>
-          )
-        )
-      }
+      help={offersHint ? { ...HINT, run: () => setKeyOfHint(textKey) } : undefined}
+      tools={offersTry ? [{ label: viewerText.tryIt, isQuiet: true, run: () => actions.startDetour('run') }] : []}
       replay={useReplayButton(replayOf(openLesson))}
       back={backOf(openLesson)}
       next={nextOf(openLesson, isEmbedded)}
+      swipes={swipesOf(openLesson, isEmbedded)}
     >
       {/* The text shows each term in the color that the picture gives it. */}
       <ReservedColorTermsContext value={picture.scene?.reservedColorTerms ?? NO_TERMS}>

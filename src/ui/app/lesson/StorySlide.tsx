@@ -3,21 +3,21 @@ import { positionOfSlide, slideAt } from '#content/lessons/slides.ts';
 import { warningOf } from '#ui/components/slide/violation.ts';
 import { AuthorText, SubscriptText } from '#ui/components/text/SubscriptText.tsx';
 import { actionsInGroup } from '#ui/components/ui-actions/table.ts';
+import { NEXT, PAUSE, type ViewerButton } from '#ui/components/viewer/buttons.ts';
 import { scrollByPage } from '#ui/components/viewer/scroll-by-page.ts';
-import { StepCounter } from '#ui/components/viewer/StepTrack.tsx';
+import { StepCounter, StepTrack } from '#ui/components/viewer/StepTrack.tsx';
 import { viewerText } from '#ui/components/viewer/text.ts';
-import { Viewer, type ViewerButton } from '#ui/components/viewer/Viewer.tsx';
-import { Button } from '#ui/kit/controls/index.ts';
+import { Viewer } from '#ui/components/viewer/Viewer.tsx';
 import { asTyped } from '#ui/kit/jsx/shown-text.ts';
 import { actions, type OpenLesson, useStore } from '#ui/store/index.ts';
 import { previousSlidePosition } from '#ui/store/presentation/slide-positions.ts';
 import { SlidePicture, usePagePicture } from '#ui/views/lesson-player/SlidePicture.tsx';
 import { useReplayButton } from '#ui/views/lesson-player/use-replay-button.ts';
+import { likelyWarningOf, longestStoryTexts } from '#ui/views/story-reader/longest-texts.ts';
 import { goBack, goForward, hasOpenQuestion, isAtEnd } from '#ui/views/story-reader/navigation.ts';
 import { Scrubber } from '#ui/views/story-reader/Scrubber.tsx';
 import { readerTextOf } from '#ui/views/story-reader/slide-text.ts';
 import { StoryText } from '#ui/views/story-reader/StoryText.tsx';
-import { textRoomOf } from '#ui/views/story-reader/text-room.ts';
 import { readerText } from '#ui/views/story-reader/text.ts';
 import { useAutoplay } from '#ui/views/story-reader/use-autoplay.ts';
 import type { Shortcut } from '../keyboard/shortcuts.ts';
@@ -29,7 +29,7 @@ const tryIt = (): void => actions.startDetour('run');
 
 /** A slide of a story. */
 export function StorySlide({ story }: { readonly story: OpenLesson }): ReactNode {
-  const { lesson, position, reader } = story;
+  const { lesson, runs, position, reader } = story;
   const slide = slideAt(lesson, position);
   const picture = usePagePicture(story, slide, false);
   const { scene, hidesAnswerSpoilers, fetchedFigure } = picture;
@@ -48,38 +48,35 @@ export function StorySlide({ story }: { readonly story: OpenLesson }): ReactNode
   }
   // A clip names a violation only once its picture has reached it.
   const judged = picture.setting?.played?.clip.pictures[0] ?? scene;
+  const { question } = lesson.steps[slide.step]!;
+  const previous = previousSlidePosition(story) && back;
+  const tools: (ViewerButton | false)[] = [
+    { label: readerText.playAll, isQuiet: true, isOn: autoplay.isOn, run: autoplay.toggle },
+    reader !== undefined && { label: readerText.wholeStory, isQuiet: true, run: showWholeStory },
+    next.run !== tryIt && { label: viewerText.tryIt, isQuiet: true, run: tryIt },
+  ];
   return (
     <ViewerFrame data-awaits-picture={awaitsPicture || undefined} shortcuts={slideShortcuts(story, turnForward, back)}>
       <Viewer
         headline={<SubscriptText text={asTyped([figure?.label, text.headline].filter(Boolean).join(' '))} />}
         notice={slide.runChangeNotice && <AuthorText text={`${slide.runChangeNotice}.`} />}
         textKey={`${slide.step} ${slide.kind} ${slide.part}`}
-        textRoom={useMemo(() => textRoomOf(lesson), [lesson])}
+        textRoom={question ? 'question' : 'paragraph'}
+        longestTexts={useMemo(() => longestStoryTexts(lesson, (each) => likelyWarningOf(runs, each)), [lesson, runs])}
+        keepsHeight={question && slide.kind !== 'question' ? 'atLeast' : undefined}
         picture={<SlidePicture picture={picture} onChooseStep={actions.goToLessonStep} />}
-        place={
+        place={<StepTrack step={position.step} count={lesson.steps.length} />}
+        slider={
           <>
             <StepCounter step={position.step} count={lesson.steps.length} />
             <Scrubber story={story} headline={asTyped(text.headline)} onScrub={autoplay.stop} />
-            <Button variant="quiet" aria-pressed={autoplay.isOn} onClick={autoplay.toggle}>
-              {readerText.playAll}
-            </Button>
-            {reader && (
-              <Button variant="quiet" onClick={showWholeStory}>
-                {readerText.wholeStory}
-              </Button>
-            )}
           </>
         }
-        tools={
-          next.run !== tryIt && (
-            <Button variant="quiet" onClick={tryIt}>
-              {viewerText.tryIt}
-            </Button>
-          )
-        }
-        replay={autoplay.isCountingDown ? { label: viewerText.pause, run: autoplay.toggle } : replay}
-        back={{ run: previousSlidePosition(story) && back }}
+        tools={tools.filter((tool) => tool !== false)}
+        replay={autoplay.isCountingDown ? { ...PAUSE, run: autoplay.toggle } : replay}
+        back={{ run: previous }}
         next={next}
+        swipes={{ forward: isAtStill && hasOpenQuestion(story) ? null : turnForward, back: previous }}
       >
         <StoryText
           story={story}
@@ -95,11 +92,11 @@ export function StorySlide({ story }: { readonly story: OpenLesson }): ReactNode
 
 /** An embed has no Whole story, so it stays on its last slide. */
 function nextOf(story: OpenLesson, isAtStill: boolean): ViewerButton {
-  const { finish, next, showAnswer } = viewerText;
+  const { finish, showAnswer } = viewerText;
   if (isAtStill && isAtEnd(story) && story.lesson.tellsTurningPoints) return { label: viewerText.tryIt, run: tryIt };
   if (isAtStill && isAtEnd(story))
-    return story.reader ? { label: finish, run: showWholeStory } : { label: next, run: null };
-  return { label: isAtStill && hasOpenQuestion(story) ? showAnswer : next, run: () => goForward(story) };
+    return story.reader ? { label: finish, run: showWholeStory } : { ...NEXT, run: null };
+  return { ...(isAtStill && hasOpenQuestion(story) ? { label: showAnswer } : NEXT), run: () => goForward(story) };
 }
 
 function slideShortcuts(story: OpenLesson, next: () => void, back: () => void): readonly Shortcut[] {

@@ -4,6 +4,7 @@ import { TOUR_ID } from '#content/lessons/tour-id.ts';
 import { Board } from '#ui/components/board/Board.tsx';
 import { currentLessonStep } from '#ui/components/question/lesson-selectors.ts';
 import { finishTour } from '#ui/components/tour/finish-tour.ts';
+import { NEXT } from '#ui/components/viewer/buttons.ts';
 import { viewerText } from '#ui/components/viewer/text.ts';
 import type { BoardSession } from '#ui/store/board/session.ts';
 import { actions, type OpenLesson, useStore } from '#ui/store/index.ts';
@@ -35,7 +36,7 @@ export function TaskStep({ openLesson, session }: Props): ReactNode {
       introduction={essaySection ? `${lessonPlayerText.repeatsEssay(essaySection)} ${text}` : text}
       place={<LessonPlace openLesson={openLesson} />}
       back={backOf(openLesson)}
-      done={{ label: isLast ? viewerText.finish : viewerText.next }}
+      done={isLast ? { label: viewerText.finish } : NEXT}
       onLeave={isLast && isEmbedded ? null : isLast && lessonId === TOUR_ID ? finishTour : actions.skipTask}
       commands={offersDetour ? [{ label: viewerText.tryIt, run: () => actions.startDetour('run') }] : []}
     >

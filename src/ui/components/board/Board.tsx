@@ -10,11 +10,12 @@ import { icons } from '#ui/kit/controls/index.ts';
 import { ServerShape } from '#ui/kit/glyphs/index.ts';
 import { type BoardState, hasReplayEnded, isAnimating, isPlayingByItself } from '#ui/store/board/session.ts';
 import { SubscriptText } from '../text/SubscriptText.tsx';
+import { NEXT, REPLAY, UNDO, type ViewerButton } from '../viewer/buttons.ts';
 import { viewerText } from '../viewer/text.ts';
-import { Viewer, type ViewerButton, type ViewerProps } from '../viewer/Viewer.tsx';
+import { Viewer, type ViewerProps } from '../viewer/Viewer.tsx';
 import styles from './Board.module.css';
 import { BoardPicture } from './BoardPicture.tsx';
-import { BoardTools, type BoardToolsProps } from './BoardTools.tsx';
+import { boardToolsOf, type BoardToolsProps } from './board-tools.ts';
 import { ReplayMoves, ReplayPanels, replayAnnouncement } from './Replay.tsx';
 import {
   type BoardMessage,
@@ -86,7 +87,7 @@ export function Board(props: Props): ReactNode {
     : joinMessages(note?.tone === 'hint' ? [note] : [result, isSolved ? { ...note!, lead: `${title}.` } : note]);
   // After an attack, Next starts the replay with the rule on, and leads on only once that has ended.
   const awaitsReplay = isSolved && remedyOf(board) !== undefined && !hasReplayEnded(state);
-  const replayNext = { label: viewerText.next, run: () => void session.replayWithRule(replay?.plan.endCount) };
+  const replayNext = { ...NEXT, run: () => void session.replayWithRule(replay?.plan.endCount) };
   return (
     <div ref={root} className={styles.board} onKeyDown={undoOnShortcut}>
       <Viewer
@@ -94,23 +95,19 @@ export function Board(props: Props): ReactNode {
         tone={TONES[look]}
         textKey={`${moves.length} ${state.note?.kind} ${isSolved}`}
         textRoom={replay ? 'line' : 'task'}
+        keepsHeight={moves.length > 0 || state.note ? 'exactly' : 'atLeast'}
         picture={replay ? <ReplayPanels state={state} board={board} /> : <BoardPicture session={session} />}
         place={place}
-        tools={
-          <BoardTools
-            {...tools}
-            hasIdea={task.hint !== ''}
-            commands={[
-              ...(awaitsReplay && onLeave ? [{ label: boardText.skipReplay, run: onLeave }] : []),
-              ...commands,
-            ]}
-          />
-        }
+        {...boardToolsOf(state, {
+          ...tools,
+          hasIdea: task.hint !== '',
+          commands: [...(awaitsReplay && onLeave ? [{ label: boardText.skipReplay, run: onLeave }] : []), ...commands],
+        })}
         replay={
           replay
-            ? { label: viewerText.replay, run: () => void session.replayWithRule() }
+            ? { ...REPLAY, run: () => void session.replayWithRule() }
             : {
-                label: viewerText.undo,
+                ...UNDO,
                 run: moves.length > 0 ? () => void session.undo() : null,
                 isUrgent: isLost(state) && state.note === null,
               }

@@ -21,7 +21,6 @@ export const boardText = {
   stop: 'Stop',
   skipReplay: 'Skip the replay',
   replayFollows: (remedy: string) => `Next replays your moves ${remedy}.`,
-  more: 'More actions',
   startOver: 'Start over',
   retry: 'Try again',
   outdatedSolution:

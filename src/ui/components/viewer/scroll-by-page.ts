@@ -1,7 +1,7 @@
 /** The share of the visible text that one key press scrolls by, so that a few lines stay in view. */
 const PAGE_SHARE = 0.8;
 
-const withAncestors = (element: Element | null): Element[] =>
+export const withAncestors = (element: Element | null): Element[] =>
   element === null ? [] : [element, ...withAncestors(element.parentElement)];
 
 function canScroll(element: Element, direction: 1 | -1): boolean {
@@ -19,7 +19,11 @@ export function scrollByPage(focused: Element, direction: 1 | -1): boolean {
   const areas = [focused, document.getElementById('viewer-text')].flatMap(withAncestors);
   const area = areas.find((element) => canScroll(element, direction));
   if (area === undefined) return false;
+  scrollAreaByPage(area, direction);
+  return true;
+}
+
+export function scrollAreaByPage(area: Element, direction: 1 | -1): void {
   const footerHeight = Number.parseFloat(getComputedStyle(area).scrollPaddingBottom) || 0;
   area.scrollBy(0, direction * PAGE_SHARE * (area.clientHeight - footerHeight));
-  return true;
 }

@@ -7,6 +7,10 @@ export const viewerText = {
   step: (step: number, isCurrent: boolean, isReached: boolean) =>
     `Step ${step}${isCurrent ? ', current step' : isReached ? '' : ', not reached yet'}`,
   scrollDown: 'Scroll down',
+  more: 'More actions',
+  showSlider: 'Show slider',
+  hideSlider: 'Hide slider',
+  turnOff: (toggle: string) => `Turn off ${toggle}`,
   tryIt: 'Try it yourself',
   hint: 'Hint',
   replay: 'Replay',

@@ -8,6 +8,7 @@ import { recallAssignment } from '#ui/components/page/open-assignment.ts';
 import { Page } from '#ui/components/page/Page.tsx';
 import { PageLoadStatus } from '#ui/components/page/PageLoadStatus.tsx';
 import { TitleBar } from '#ui/components/page/TitleBar.tsx';
+import { NEXT } from '#ui/components/viewer/buttons.ts';
 import { StepTrack } from '#ui/components/viewer/StepTrack.tsx';
 import { viewerText } from '#ui/components/viewer/text.ts';
 import { Button } from '#ui/kit/controls/index.ts';
@@ -96,7 +97,7 @@ function Round({ level, board }: NonNullable<GameState['round']>): ReactNode {
           introduction={text.introduction(level, canDelay)}
           place={<StepTrack step={index} count={LEVELS.length} />}
           back={{ run: previousLevel && !assignment ? () => actions.setPage('game', sectionOf(previousLevel)) : null }}
-          done={{ label: nextLevel && !assignment ? viewerText.next : viewerText.finish }}
+          done={nextLevel && !assignment ? NEXT : { label: viewerText.finish }}
           onLeave={() =>
             assignment
               ? actions.setPage('assignment', assignment)

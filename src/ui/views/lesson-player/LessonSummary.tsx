@@ -16,8 +16,8 @@ import { Prose } from '#ui/components/text/Prose.tsx';
 import { SubscriptText } from '#ui/components/text/SubscriptText.tsx';
 import { ClickedRuleCard } from '#ui/components/question/ClickedRuleCard.tsx';
 import { RuleSummary } from '#ui/components/question/RuleSummary.tsx';
-import { viewerText } from '#ui/components/viewer/text.ts';
-import { Viewer, type ViewerButton } from '#ui/components/viewer/Viewer.tsx';
+import { NEXT, REPLAY, type ViewerButton } from '#ui/components/viewer/buttons.ts';
+import { Viewer } from '#ui/components/viewer/Viewer.tsx';
 import { CourseEndingText, RecapButton, useCourseEnding } from './CourseEnding.tsx';
 import { LessonResult } from './LessonResult.tsx';
 import { LessonPlace } from './LessonPlace.tsx';
@@ -25,6 +25,7 @@ import { backOf } from './navigation.ts';
 import { lessonPlayerText } from './text.ts';
 import { findFollowingLesson, selectFollowedSequenceId } from '#ui/store/lessons/following-lesson.ts';
 import { useAssignedLesson } from './use-assigned-lesson.ts';
+import ownStyles from './LessonSummary.module.css';
 import styles from './LessonText.module.css';
 
 const RealBugLinks = lazyComponent(async () => (await import('./RealBugLinks.tsx')).RealBugLinks);
@@ -54,7 +55,7 @@ export function LessonSummary({ openLesson }: { readonly openLesson: OpenLesson 
       };
     if (isUnassigned && nextLesson) return toLesson(nextLesson.title, () => void openNext(nextLesson.id));
     const [unfinished] = (isUnassigned && courseEnding?.unfinishedLessons) || [];
-    if (!unfinished) return { label: viewerText.next, run: null };
+    if (!unfinished) return { ...NEXT, run: null };
     return toLesson(unfinished.title, () => void actions.openLesson(unfinished.id, { sequenceId: CORE_COURSE_ID }));
   }
   const next = findNext();
@@ -65,9 +66,10 @@ export function LessonSummary({ openLesson }: { readonly openLesson: OpenLesson 
       textKey={lesson.id}
       textRoom="question"
       place={<LessonPlace openLesson={openLesson} />}
-      replay={{ label: viewerText.replay, name: lessonPlayerText.restart, run: () => actions.goToLessonStep(0) }}
+      replay={{ ...REPLAY, name: lessonPlayerText.restart, run: () => actions.goToLessonStep(0) }}
       back={backOf(openLesson)}
       next={next}
+      swipes={{ forward: null, back: backOf(openLesson).run }}
       startsOnHeadline
     >
       {isInSyllabus && <LessonResult lesson={lesson} />}
@@ -82,7 +84,7 @@ export function LessonSummary({ openLesson }: { readonly openLesson: OpenLesson 
       {parentPlan && planPosition && <p className={styles.note}>{lessonPlayerText.inPlan(planPosition)}</p>}
       <ClickedRuleCard Summary={RuleSummary} />
       {next.name && (
-        <b>
+        <b className={ownStyles.nextLesson}>
           <SubscriptText text={next.name} />
         </b>
       )}
@@ -103,7 +105,7 @@ export function LessonSummary({ openLesson }: { readonly openLesson: OpenLesson 
 }
 
 const toLesson = (title: string, run: () => void): ViewerButton => ({
-  label: viewerText.next,
+  ...NEXT,
   name: lessonPlayerText.nextLesson(title),
   run,
 });

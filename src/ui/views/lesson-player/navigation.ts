@@ -2,8 +2,10 @@
 import { isCompleteAnswer } from '#content/lessons/grading.ts';
 import { slideAt, slidesOf } from '#content/lessons/slides.ts';
 import { currentLessonStep } from '#ui/components/question/lesson-selectors.ts';
+import { NEXT, type ViewerButton } from '#ui/components/viewer/buttons.ts';
 import { viewerText } from '#ui/components/viewer/text.ts';
-import type { ViewerButton, ViewerProps } from '#ui/components/viewer/Viewer.tsx';
+import type { Swipes } from '#ui/components/viewer/use-swipe.ts';
+import type { ViewerProps } from '#ui/components/viewer/Viewer.tsx';
 import { deepEqual } from '#ui/store/deep-equal.ts';
 import { actions, type OpenLesson } from '#ui/store/index.ts';
 import { isOnLastSlide } from '#ui/store/presentation/slide-positions.ts';
@@ -41,6 +43,12 @@ export function nextOf(openLesson: OpenLesson, isEmbedded: boolean): ViewerProps
     };
   }
   const isLast = isOnLastSlide(openLesson);
-  if (position.phase === 'ended' || (isLast && isEmbedded)) return { label: viewerText.next, run: null };
-  return { label: isLast ? viewerText.finish : viewerText.next, run: actions.continueLesson };
+  if (position.phase === 'ended' || (isLast && isEmbedded)) return { ...NEXT, run: null };
+  return { ...(isLast ? { label: viewerText.finish } : NEXT), run: actions.continueLesson };
 }
+
+/** A swipe neither submits an answer nor shows it. */
+export const swipesOf = (openLesson: OpenLesson, isEmbedded: boolean): Swipes => ({
+  forward: openLesson.position.phase === 'asking' ? null : nextOf(openLesson, isEmbedded).run,
+  back: backOf(openLesson).run,
+});

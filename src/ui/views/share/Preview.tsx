@@ -1,15 +1,15 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { slidesOf } from '#content/lessons/slides.ts';
 import { proseToPlainText } from '#formats/prose.ts';
 import { FittedPicture } from '#ui/components/picture/FittedPicture.tsx';
 import { violationOf, warningsOf } from '#ui/components/scene-sheet/content.ts';
 import { useFigure } from '#ui/components/slide/figure-query.ts';
 import { AuthorText } from '#ui/components/text/SubscriptText.tsx';
+import { NEXT, REPLAY } from '#ui/components/viewer/buttons.ts';
 import { StepTrack } from '#ui/components/viewer/StepTrack.tsx';
-import { viewerText } from '#ui/components/viewer/text.ts';
 import { Viewer } from '#ui/components/viewer/Viewer.tsx';
+import { longestStoryTexts } from '../story-reader/longest-texts.ts';
 import { readerTextOf } from '../story-reader/slide-text.ts';
-import { textRoomOf } from '../story-reader/text-room.ts';
 import styles from './Preview.module.css';
 import type { SlideStory } from './use-story.ts';
 
@@ -19,6 +19,9 @@ interface Props {
   readonly onMove: (position: number) => void;
 }
 
+const warningsOfPanel = (title: string, panel: SlideStory['panels'][number]): readonly string[] =>
+  [violationOf(panel), ...warningsOf({ title, panels: [panel] }).map(([warning]) => warning)].filter(Boolean);
+
 /** The story's slides in the viewer, as a link and an embed show them, but without their films. */
 export function SlidesPreview({ story: { lesson, title, panels }, position, onMove }: Props): ReactNode {
   const panel = panels[position]!;
@@ -27,10 +30,12 @@ export function SlidesPreview({ story: { lesson, title, panels }, position, onMo
   const question = slide?.kind === 'question' && slide.question!.text !== headline && slide.question!.text;
   const { figure, isLoading } = useFigure(panel.figureQuery ?? null);
   const hasFigure = figure !== null || isLoading;
-  const warnings = hasFigure
-    ? (figure?.warnings ?? [])
-    : [violationOf(panel), ...warningsOf({ title, panels: [panel] }).map(([warning]) => warning)];
+  const warnings = hasFigure ? (figure?.warnings ?? []) : warningsOfPanel(title, panel);
   const moveTo = (target: number) => (panels[target] ? () => onMove(target) : null);
+  const longestTexts = useMemo(() => {
+    const samples = lesson ? longestStoryTexts(lesson, (_, i) => warningsOfPanel(title, panels[i]!).join('\n')) : [];
+    return samples.map((sample) => ({ ...sample, notice: title }));
+  }, [lesson, title, panels]);
   return (
     <div className={styles.slide}>
       <Viewer
@@ -38,7 +43,8 @@ export function SlidesPreview({ story: { lesson, title, panels }, position, onMo
         notice={<AuthorText text={title} />}
         headline={<AuthorText text={[figure?.label, headline].filter(Boolean).join(' ')} />}
         textKey={String(position)}
-        textRoom={lesson ? textRoomOf(lesson) : 'caption'}
+        textRoom={lesson ? 'paragraph' : 'caption'}
+        longestTexts={longestTexts}
         picture={
           hasFigure ? (
             (figure?.drawFitted() ?? <div />)
@@ -51,9 +57,10 @@ export function SlidesPreview({ story: { lesson, title, panels }, position, onMo
           )
         }
         place={<StepTrack step={slide?.step ?? 0} count={lesson?.steps.length ?? 1} />}
-        replay={{ label: viewerText.replay, run: null }}
+        replay={{ ...REPLAY, run: null }}
         back={{ run: moveTo(position - 1) }}
-        next={{ label: viewerText.next, run: moveTo(position + 1) }}
+        next={{ ...NEXT, run: moveTo(position + 1) }}
+        swipes={{ forward: moveTo(position + 1), back: moveTo(position - 1) }}
       >
         <div className={styles.text} aria-live="polite">
           <span className="visually-hidden">
@@ -62,7 +69,9 @@ export function SlidesPreview({ story: { lesson, title, panels }, position, onMo
           {[slide?.kind === 'answer' && slide.caption, caption, question].map(
             (text, i) => text && <AuthorText key={i} text={`${proseToPlainText(text)} `} />,
           )}
-          {warnings.map((text) => text && <strong key={text}>{text}</strong>)}
+          {warnings.map((text) => (
+            <strong key={text}>{text}</strong>
+          ))}
         </div>
       </Viewer>
     </div>

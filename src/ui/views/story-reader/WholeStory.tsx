@@ -20,10 +20,11 @@ import { exportFileName } from '#ui/components/image-export/files.ts';
 import { useAsyncResult } from '#ui/components/page/use-async-result.ts';
 import { AboutScenario } from '#ui/components/scenario-preview/AboutScenario.tsx';
 import { SubscriptText } from '#ui/components/text/SubscriptText.tsx';
+import { NEXT, REPLAY } from '#ui/components/viewer/buttons.ts';
 import { viewerText } from '#ui/components/viewer/text.ts';
 import { Viewer } from '#ui/components/viewer/Viewer.tsx';
 import { useSize } from '#ui/hooks/use-size.ts';
-import { Button, ToggleGroup } from '#ui/kit/controls/index.ts';
+import { ToggleGroup } from '#ui/kit/controls/index.ts';
 import { asTyped } from '#ui/kit/jsx/shown-text.ts';
 import { actions, type OpenLesson, useStore } from '#ui/store/index.ts';
 import styles from './reader.module.css';
@@ -90,18 +91,13 @@ export function WholeStory({ story, onClose }: Props): ReactNode {
           <FittedFigure key={kind} figure={figure} />
         )
       }
-      tools={
-        <Button unavailable={kind !== 'slides' && !figure?.choice} onClick={() => void job.start(save)}>
-          {readerText.saveFigure}
-        </Button>
-      }
-      replay={{ label: viewerText.replay, name: readerText.replayStory, run: replay }}
+      tools={[
+        { label: readerText.saveFigure, run: kind === 'slides' || figure?.choice ? () => void job.start(save) : null },
+      ]}
+      replay={{ ...REPLAY, name: readerText.replayStory, run: replay }}
       back={{ name: readerText.backToSlide(position.step + 1), run: onClose }}
-      next={
-        listsSlides
-          ? { label: viewerText.tryIt, run: () => actions.startDetour('run') }
-          : { label: viewerText.next, run: null }
-      }
+      next={listsSlides ? { label: viewerText.tryIt, run: () => actions.startDetour('run') } : { ...NEXT, run: null }}
+      swipes={{ forward: null, back: onClose }}
     >
       <ExportStatus {...job.state} />
       {(hasRuleOff || listsSlides) && (

@@ -1,0 +1,37 @@
+/** Decides which of a viewer's actions get a button, and which go into the menu. */
+import type { MenuCommand } from '#ui/kit/controls/use-menu.tsx';
+import type { ViewerButton } from './buttons.ts';
+import { viewerText } from './text.ts';
+
+export interface ViewerActions {
+  /** Such as Hint. */
+  readonly help?: ViewerButton | undefined;
+  /** Buttons that only some steps have. They never move the last three. */
+  readonly tools?: readonly ViewerButton[];
+  /** These are always in the menu. */
+  readonly commands?: readonly MenuCommand[];
+  /** Replay, or in a task Undo. */
+  readonly replay: ViewerButton;
+  readonly back: Pick<ViewerButton, 'name' | 'run'>;
+  readonly next: ViewerButton;
+}
+
+interface SimpleBar {
+  readonly help: ViewerButton | undefined;
+  readonly main: ViewerButton;
+  readonly commands: readonly MenuCommand[];
+}
+
+/** Until a task's goal is reached, Next is only a way out, so the main button undoes moves. */
+export function layOutSimpleBar({ help, tools = [], commands = [], replay, next }: ViewerActions): SimpleBar {
+  const main = !next.isQuiet ? next : help?.isUrgent ? help : replay;
+  const shownHelp = help === main ? undefined : help;
+  const others = (buttons: readonly ViewerButton[]): MenuCommand[] =>
+    buttons.filter((button) => button !== main).flatMap(commandOf);
+  // A tool may be a shortcut for one of the commands.
+  const ownTools = tools.filter((tool) => !commands.some(({ run }) => run === tool.run));
+  return { help: shownHelp, main, commands: [...others([replay, ...ownTools]), ...commands, ...others([next])] };
+}
+
+const commandOf = ({ label, name = label, isOn, run }: ViewerButton): MenuCommand[] =>
+  run ? [{ label: isOn ? viewerText.turnOff(name) : name, run }] : [];

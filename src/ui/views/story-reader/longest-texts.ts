@@ -1,0 +1,28 @@
+import { type Slide, slidesOf } from '#content/lessons/slides.ts';
+import type { Lesson } from '#content/lessons/types.ts';
+import { proseToPlainText } from '#formats/prose.ts';
+import { disabledRulesSummary, rulesEverDisabled } from '#narration/rules/disabled-rules.ts';
+import { slideText } from '#ui/components/slide/text.ts';
+import { longestOf, type TextSample } from '#ui/components/viewer/ReservedRoom.tsx';
+import type { LoadedLessonRuns } from '#ui/store/lessons/lesson-runs.ts';
+import { readerTextOf } from './slide-text.ts';
+
+/** The longest texts of a story outside its questions. */
+export const longestStoryTexts = (
+  lesson: Lesson,
+  warningOf: (slide: Slide, index: number) => string,
+): readonly TextSample[] =>
+  longestOf(
+    slidesOf(lesson).flatMap((slide, i) => {
+      if (lesson.steps[slide.step]!.question) return [];
+      const { headline, caption } = readerTextOf(lesson, slide);
+      const text = proseToPlainText(caption);
+      return { notice: slide.runChangeNotice, headline, text, warning: warningOf(slide, i), extraLines: 0 };
+    }),
+  );
+
+/** Only a slide's scene tells whether it shows a violation, so any slide with a rule off gets room for one. */
+export function likelyWarningOf(runs: LoadedLessonRuns, { runName }: Slide): string {
+  const rulesOff = disabledRulesSummary(rulesEverDisabled(runs[runName]!.storedRun.run));
+  return rulesOff && `${slideText.violated('Leader Completeness')} · ${rulesOff}`;
+}
