@@ -15,3 +15,11 @@ export const counterAt = (scope: Scope, step: number): Locator =>
   barOf(scope).getByText(new RegExp(`^${step} of \\d+$`));
 
 export const expectStep = (scope: Scope, step: number): Promise<void> => expect(counterAt(scope, step)).toBeVisible();
+
+/** Runs an action of the bar, which a narrow viewer may have in its menu. */
+export async function chooseInBar(page: Page, name: string): Promise<void> {
+  await expect(barOf(page)).toBeVisible();
+  if (await barButton(page, name).isVisible()) return barButton(page, name).click();
+  await barButton(page, 'More actions').click();
+  await page.getByRole('menuitem', { name, exact: true }).click();
+}

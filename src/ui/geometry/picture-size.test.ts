@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fitPicture, hasNarrowPicture, MIN_SCALE, STANDARD_SIZES } from './picture-size.ts';
+import { fitPicture, hasNarrowPicture, LOW_VIEW_HEIGHT, MIN_SCALE, STANDARD_SIZES } from './picture-size.ts';
 
 test('1,200 units fill the width of a wide box, whatever its height', () => {
   expect(fitPicture({ width: 960, height: 480 }, 2)).toEqual({ width: 1200, height: 600, scale: 0.8 });
@@ -37,6 +37,12 @@ test.each(STANDARD_SIZES)('a box for $width x $height gets exactly that size', (
 
 test('a low box gets smaller text instead of a lower picture', () => {
   for (let height = 320; height < 490; height++) expect(fitPicture({ width: 1200, height }, 1).height).toBeCloseTo(500);
+});
+
+test('only a picture that may be low fits a box of less than 264 pixels', () => {
+  const box = { width: 390, height: 216 };
+  expect(fitPicture(box, 1, LOW_VIEW_HEIGHT)).toEqual({ width: 650, height: 360, scale: 0.6 });
+  expect(fitPicture(box, 1).height).toBe(440);
 });
 
 test('the smallest text has 13 pixels even in a tiny box', () => {

@@ -15,6 +15,8 @@ export const SLIDE_SIZE: PictureSize = { width: 1280, height: 720 };
 const MIN_WIDTH = 600;
 const MAX_WIDTH = 1200;
 export const MIN_VIEW_HEIGHT = 440;
+/** The view of a small cluster can give up its empty space and its key, which is better than scrolling. */
+export const LOW_VIEW_HEIGHT = 360;
 /** On a slide, and for each of several views that are above each other. */
 export const MAX_VIEW_HEIGHT = 560;
 const MAX_HEIGHT = 760;
@@ -53,13 +55,13 @@ export const hasNarrowPicture = ({ width, height }: PictureSize): boolean =>
  * of smaller text. If the box is too small even for that, the picture is larger than the box. `partCount` is the
  * number of views or compared runs in the picture.
  */
-export function fitPicture(box: PictureSize, partCount: number): FittedPictureSize {
+export function fitPicture(box: PictureSize, partCount: number, minViewHeight = MIN_VIEW_HEIGHT): FittedPictureSize {
   const fullWidth = stacksViews(box.width / MIN_SCALE) && partCount === 1 ? MIN_WIDTH : MAX_WIDTH;
   const scale = Math.max(MIN_SCALE, Math.min(box.width / fullWidth, box.height / PREFERRED_VIEW_HEIGHT));
   const width = clamp(box.width / scale, MIN_WIDTH, MAX_WIDTH);
   const rowCount = stacksViews(width) ? partCount : 1;
   const height =
-    rowCount * clamp(box.height / scale / rowCount, MIN_VIEW_HEIGHT, rowCount > 1 ? MAX_VIEW_HEIGHT : MAX_HEIGHT);
+    rowCount * clamp(box.height / scale / rowCount, minViewHeight, rowCount > 1 ? MAX_VIEW_HEIGHT : MAX_HEIGHT);
   const standardWidth = STANDARD_SIZES.find((size) => nearlyFills(size.width, width))?.width;
   const standard = STANDARD_SIZES.find((size) => size.width === standardWidth && nearlyFills(size.height, height));
   if (!standard) return { width, height, scale };

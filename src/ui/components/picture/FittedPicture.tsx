@@ -1,5 +1,5 @@
 import { useContext, useRef } from 'react';
-import { fitPicture } from '#ui/geometry/picture-size.ts';
+import { fitPicture, LOW_VIEW_HEIGHT } from '#ui/geometry/picture-size.ts';
 import type { FetchedScene } from '#ui/hooks/use-scene.ts';
 import { useSize } from '#ui/hooks/use-size.ts';
 import { moveRovingFocus } from '#ui/kit/focus/roving-focus.ts';
@@ -9,20 +9,26 @@ import styles from './Picture.module.css';
 import type { PictureViewProps } from './types.ts';
 
 const INITIAL_BOX = { width: 1280, height: 440 };
+const MAX_SERVERS_IN_LOW_VIEW = 5;
 
-export type FittedPictureProps = FetchedScene & Pick<PictureViewProps, 'hidesAnswerSpoilers' | 'half'>;
+export type FittedPictureProps = FetchedScene &
+  Pick<PictureViewProps, 'hidesAnswerSpoilers' | 'half'> & {
+    /** Whether a low box gets a tighter picture instead of one that scrolls, if the scene allows it. */
+    readonly mayBeLow?: boolean;
+  };
 
 /**
  * Fills its parent with a picture of a scene. It scrolls if its text would get too small. If the scene compares two
  * runs, `half` selects only the first (0) or the second (1).
  */
-export function FittedPicture({ scene, isOutdated, hidesAnswerSpoilers, half }: FittedPictureProps) {
+export function FittedPicture({ scene, isOutdated, hidesAnswerSpoilers, half, mayBeLow }: FittedPictureProps) {
   const root = useRef<HTMLDivElement>(null);
   // Targets are the servers, entries and messages that the user can click.
   const hasTargets = useContext(TargetContext) !== null;
   const box = useSize(root, INITIAL_BOX);
   const partCount = scene === null || half !== undefined ? 1 : countPictureParts(scene);
-  const { width, height, scale } = fitPicture(box, partCount);
+  const canBeLow = mayBeLow && (scene?.servers.length ?? 0) <= MAX_SERVERS_IN_LOW_VIEW;
+  const { width, height, scale } = fitPicture(box, partCount, canBeLow ? LOW_VIEW_HEIGHT : undefined);
   const sizeOnScreen = { width: Math.floor(width * scale), height: Math.floor(height * scale) };
   const scrolls = sizeOnScreen.width > box.width || sizeOnScreen.height > box.height;
   return (
@@ -32,6 +38,7 @@ export function FittedPicture({ scene, isOutdated, hidesAnswerSpoilers, half }: 
       role="group"
       aria-label="Picture"
       aria-busy={isOutdated}
+      data-can-be-low={canBeLow || undefined}
       tabIndex={scrolls || hasTargets ? 0 : undefined}
       aria-description={
         hasTargets ? 'Press the Down Arrow key to move through its servers, entries and messages.' : undefined

@@ -59,6 +59,7 @@ export function SlidePicture({
               scene={scene}
               isOutdated={isOutdated}
               half={half}
+              mayBeLow
               hidesAnswerSpoilers={hidesAnswerSpoilers}
             />
           </SlideContext>
