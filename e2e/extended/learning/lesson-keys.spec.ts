@@ -14,7 +14,7 @@ test('Space and Page Down scroll through a step’s text before they continue', 
   await page.keyboard.press('Enter');
   await lesson.expectPhase('explaining');
   const heading = lesson.headline;
-  const cue = page.getByRole('button', { name: 'Scroll down' });
+  const cue = page.getByText('Scroll down', { exact: true });
   await expect(cue).toBeVisible();
   await expect(heading).toBeInViewport();
 

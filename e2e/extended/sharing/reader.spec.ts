@@ -1,6 +1,7 @@
 import type { Page } from 'playwright/test';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
+import { chooseInBar } from '../../support/viewer.ts';
 
 const LATE_REPLY = [
   'servers: A B C',
@@ -43,19 +44,25 @@ test('a story is read by keys and clicks, and the browser’s Back returns from 
   expect((await download).suggestedFilename()).toMatch(/figure\.svg$/);
 });
 
-test('on a low phone, each slide of Figure 8 shows its picture with its text', async ({ page }) => {
+test('on a low phone, each slide of Figure 8 shows its picture with its text, and only the question shrinks it', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#figure-8');
   await expect(picture(page)).toHaveAttribute('aria-busy', 'false');
+  await chooseInBar(page, 'Show slider');
   const place = await picture(page).boundingBox();
+  const questionAndAnswer = [11, 12];
   const count = Number(await page.getByRole('slider').getAttribute('aria-valuemax'));
   for (let slide = 1; slide <= count; slide++) {
     await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', String(slide));
     await expect(picture(page)).toHaveAttribute('aria-busy', 'false');
     await expect(picture(page).locator('svg').first()).toBeInViewport({ ratio: 0.99 });
     await expect(headline(page)).toBeInViewport({ ratio: 0.99 });
-    expect(await picture(page).boundingBox()).toEqual(place);
+    const box = await picture(page).boundingBox();
+    if (questionAndAnswer.includes(slide)) expect(box!.height).toBeGreaterThanOrEqual(264);
+    else expect(box).toEqual(place);
     if (await button(page, 'Show answer').isVisible()) await expectAccessible(page);
     await page.locator('#play').click();
   }

@@ -48,7 +48,7 @@ export function FullBar(props: Props): ReactNode {
 /** The bar of a narrow viewer: Back, a menu, the help if there is any, and a wide main button. */
 export function SimpleBar(props: Props & { readonly hasMoreText: boolean }): ReactNode {
   const { place, slider, back, next, nextRef, nextId, hasMoreText } = props;
-  const { help, main, commands } = layOutSimpleBar(props);
+  const { extra, main, commands } = layOutSimpleBar(props);
   const [showsSlider, setShowsSlider] = useState(false);
   const sliderCommand = {
     label: showsSlider ? viewerText.hideSlider : viewerText.showSlider,
@@ -71,7 +71,7 @@ export function SimpleBar(props: Props & { readonly hasMoreText: boolean }): Rea
         <BACK.icon />
       </Button>
       <MenuButton className={styles.square} commands={slider ? [...commands, sliderCommand] : commands} />
-      {help && <BarButton button={help} />}
+      {extra && <BarButton button={extra} />}
       <BarButton
         ref={nextRef}
         id={nextId}

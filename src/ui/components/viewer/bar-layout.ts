@@ -1,7 +1,6 @@
 /** Decides which of a viewer's actions get a button, and which go into the menu. */
 import type { MenuCommand } from '#ui/kit/controls/use-menu.tsx';
 import type { ViewerButton } from './buttons.ts';
-import { viewerText } from './text.ts';
 
 export interface ViewerActions {
   /** Such as Hint. */
@@ -17,7 +16,8 @@ export interface ViewerActions {
 }
 
 interface SimpleBar {
-  readonly help: ViewerButton | undefined;
+  /** The only button besides Back, the menu and the main one. */
+  readonly extra: ViewerButton | undefined;
   readonly main: ViewerButton;
   readonly commands: readonly MenuCommand[];
 }
@@ -25,13 +25,13 @@ interface SimpleBar {
 /** Until a task's goal is reached, Next is only a way out, so the main button undoes moves. */
 export function layOutSimpleBar({ help, tools = [], commands = [], replay, next }: ViewerActions): SimpleBar {
   const main = !next.isQuiet ? next : help?.isUrgent ? help : replay;
-  const shownHelp = help === main ? undefined : help;
+  // A toggle that is on, such as Play all, must take only one tap to turn off.
+  const extra = help === main ? undefined : (help ?? tools.find(({ isOn }) => isOn));
   const others = (buttons: readonly ViewerButton[]): MenuCommand[] =>
-    buttons.filter((button) => button !== main).flatMap(commandOf);
+    buttons.filter((button) => button !== main && button !== extra).flatMap(commandOf);
   // A tool may be a shortcut for one of the commands.
   const ownTools = tools.filter((tool) => !commands.some(({ run }) => run === tool.run));
-  return { help: shownHelp, main, commands: [...others([replay, ...ownTools]), ...commands, ...others([next])] };
+  return { extra, main, commands: [...others([replay, ...ownTools]), ...commands, ...others([next])] };
 }
 
-const commandOf = ({ label, name = label, isOn, run }: ViewerButton): MenuCommand[] =>
-  run ? [{ label: isOn ? viewerText.turnOff(name) : name, run }] : [];
+const commandOf = ({ label, name = label, run }: ViewerButton): MenuCommand[] => (run ? [{ label: name, run }] : []);

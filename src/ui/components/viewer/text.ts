@@ -10,7 +10,6 @@ export const viewerText = {
   more: 'More actions',
   showSlider: 'Show slider',
   hideSlider: 'Hide slider',
-  turnOff: (toggle: string) => `Turn off ${toggle}`,
   tryIt: 'Try it yourself',
   hint: 'Hint',
   replay: 'Replay',

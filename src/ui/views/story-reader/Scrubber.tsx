@@ -100,6 +100,7 @@ export function Scrubber({ story, headline, onScrub }: Props): ReactNode {
           '--first-share': shareOfPlace(lesson, 1),
         } as CSSProperties
       }
+      data-has-clip={playhead && ''}
       role="slider"
       tabIndex={0}
       aria-label={readerText.scrubber}
