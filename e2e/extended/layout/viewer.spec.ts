@@ -161,7 +161,7 @@ test.describe('on a phone', () => {
   });
 
   test('a hint doesn’t move a task’s picture', async ({ page }) => {
-    await page.goto('./#lesson/figure-7');
+    await page.goto('./#lesson/an-ordered-log/apply-everywhere');
     const picture = page.getByRole('group', { name: 'Task' });
     await expect(picture).toHaveAttribute('aria-busy', 'false');
     const box = await picture.boundingBox();

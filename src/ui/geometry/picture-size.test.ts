@@ -35,6 +35,13 @@ test.each(STANDARD_SIZES)('a box for $width x $height gets exactly that size', (
   expect(fitPicture({ width: width * MIN_SCALE, height: height * MIN_SCALE }, 1)).toMatchObject({ width, height });
 });
 
+test.each([375, 390, 412, 430])('a phone %i pixels wide gets a standard size, whatever its text leaves', (width) => {
+  for (let height = 300; height < 700; height++) {
+    const { scale: _, ...size } = fitPicture({ width, height }, 1);
+    expect(STANDARD_SIZES, `${height} px`).toContainEqual(size);
+  }
+});
+
 test('a low box gets smaller text instead of a lower picture', () => {
   for (let height = 320; height < 490; height++) expect(fitPicture({ width: 1200, height }, 1).height).toBeCloseTo(500);
 });

@@ -38,6 +38,7 @@ export const STANDARD_SIZES: readonly PictureSize[] = [
   { width: 650, height: MIN_VIEW_HEIGHT },
   { width: MIN_WIDTH, height: MAX_HEIGHT },
   { width: MIN_WIDTH, height: 670 },
+  { width: MIN_WIDTH, height: 600 },
   { width: MIN_WIDTH, height: 550 },
   { width: MIN_WIDTH, height: PREFERRED_VIEW_HEIGHT },
 ];

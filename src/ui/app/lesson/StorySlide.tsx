@@ -13,7 +13,7 @@ import { actions, type OpenLesson, useStore } from '#ui/store/index.ts';
 import { previousSlidePosition } from '#ui/store/presentation/slide-positions.ts';
 import { SlidePicture, usePagePicture } from '#ui/views/lesson-player/SlidePicture.tsx';
 import { useReplayButton } from '#ui/views/lesson-player/use-replay-button.ts';
-import { likelyWarningOf, longestStoryTexts } from '#ui/views/story-reader/longest-texts.ts';
+import { isPartOfQuestion, likelyWarningOf, longestStoryTexts } from '#ui/views/story-reader/longest-texts.ts';
 import { goBack, goForward, hasOpenQuestion, isAtEnd } from '#ui/views/story-reader/navigation.ts';
 import { Scrubber } from '#ui/views/story-reader/Scrubber.tsx';
 import { readerTextOf } from '#ui/views/story-reader/slide-text.ts';
@@ -55,15 +55,16 @@ export function StorySlide({ story }: { readonly story: OpenLesson }): ReactNode
     reader !== undefined && { label: readerText.wholeStory, isQuiet: true, run: showWholeStory },
     next.run !== tryIt && { label: viewerText.tryIt, isQuiet: true, run: tryIt },
   ];
+  const isInQuestion = isPartOfQuestion(slide, question);
   return (
     <ViewerFrame data-awaits-picture={awaitsPicture || undefined} shortcuts={slideShortcuts(story, turnForward, back)}>
       <Viewer
         headline={<SubscriptText text={asTyped([figure?.label, text.headline].filter(Boolean).join(' '))} />}
         notice={slide.runChangeNotice && <AuthorText text={`${slide.runChangeNotice}.`} />}
         textKey={`${slide.step} ${slide.kind} ${slide.part}`}
-        textRoom={question ? 'question' : 'paragraph'}
+        textRoom={isInQuestion ? 'question' : 'paragraph'}
         longestTexts={useMemo(() => longestStoryTexts(lesson, (each) => likelyWarningOf(runs, each)), [lesson, runs])}
-        keepsHeight={question && slide.kind !== 'question' ? 'atLeast' : undefined}
+        keepsHeight={isInQuestion && slide.kind !== 'question' ? 'atLeast' : undefined}
         picture={<SlidePicture picture={picture} onChooseStep={actions.goToLessonStep} />}
         place={<StepTrack step={position.step} count={lesson.steps.length} />}
         slider={

@@ -73,7 +73,7 @@ export function SimpleBar(props: Props & { readonly hasMoreText: boolean }): Rea
       <MenuButton className={styles.square} commands={slider ? [...commands, sliderCommand] : commands} />
       {extra && <BarButton button={extra} />}
       <BarButton
-        ref={nextRef}
+        ref={isNext ? nextRef : undefined}
         id={nextId}
         button={{ ...main, label: main.name ?? main.label }}
         className={cx(styles.main, isNext && styles.next)}

@@ -1,4 +1,5 @@
 import { fireEvent, screen, within } from '@testing-library/react';
+import { type ReactNode, useState } from 'react';
 import { describe, expect, test, vi } from 'vitest';
 import { renderView } from '#ui/testing/render-view.ts';
 import { layOutSimpleBar } from './bar-layout.ts';
@@ -36,6 +37,25 @@ test.each([
 });
 
 describe('the simple bar', () => {
+  test('leaves the focus on Undo when the text changes', () => {
+    vi.spyOn(document, 'hasFocus').mockReturnValue(true);
+    vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(390);
+    function Task(): ReactNode {
+      const [moves, setMoves] = useState(2);
+      const undo = { ...UNDO, run: () => setMoves(moves - 1) };
+      return (
+        <Viewer {...TASK} headline="Goal" textKey={String(moves)} textRoom="task" replay={undo}>
+          {null}
+        </Viewer>
+      );
+    }
+    renderView(<Task />);
+    const undo = screen.getByRole('button', { name: 'Undo' });
+    undo.focus();
+    fireEvent.click(undo);
+    expect(undo).toHaveFocus();
+  });
+
   test.each([
     ['a slide', SLIDE, [undefined, 'Next'], ['Replay', 'Play all']],
     ['Play all', { ...SLIDE, tools: [{ ...playAll, isOn: true }] }, ['Play all', 'Next'], ['Replay']],

@@ -1,11 +1,15 @@
 import { type Slide, slidesOf } from '#content/lessons/slides.ts';
-import type { Lesson } from '#content/lessons/types.ts';
+import type { Lesson, LessonQuestion } from '#content/lessons/types.ts';
 import { proseToPlainText } from '#formats/prose.ts';
 import { disabledRulesSummary, rulesEverDisabled } from '#narration/rules/disabled-rules.ts';
 import { slideText } from '#ui/components/slide/text.ts';
 import { longestOf, type TextSample } from '#ui/components/viewer/ReservedRoom.tsx';
 import type { LoadedLessonRuns } from '#ui/store/lessons/lesson-runs.ts';
 import { readerTextOf } from './slide-text.ts';
+
+/** Whether a slide of a step is its question, its answer, or between the two. */
+export const isPartOfQuestion = ({ part }: Slide, question: LessonQuestion | undefined): boolean =>
+  question !== undefined && (part === undefined || !question.parts![part]!.followsAnswer);
 
 /** The longest texts of a story outside its questions. */
 export const longestStoryTexts = (
@@ -14,7 +18,7 @@ export const longestStoryTexts = (
 ): readonly TextSample[] =>
   longestOf(
     slidesOf(lesson).flatMap((slide, i) => {
-      if (lesson.steps[slide.step]!.question) return [];
+      if (isPartOfQuestion(slide, lesson.steps[slide.step]!.question)) return [];
       const { headline, caption } = readerTextOf(lesson, slide);
       const text = proseToPlainText(caption);
       return { notice: slide.runChangeNotice, headline, text, warning: warningOf(slide, i), extraLines: 0 };
