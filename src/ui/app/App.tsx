@@ -9,6 +9,7 @@ import { lazyComponent } from '#ui/kit/lazy-component.tsx';
 import { useStore, type State } from '#ui/store/index.ts';
 import { AppBar } from '#ui/views/app-bar/AppBar.tsx';
 import { BottomNavigation } from '#ui/views/app-bar/BottomNavigation.tsx';
+import { selectOmitsBottomNavigation } from '#ui/views/app-bar/navigation-place.ts';
 import { watchFileDrops } from '#ui/components/file-import/file-import.ts';
 import styles from './App.module.css';
 import { findFirstControl, focusPlay } from './frame/first-control.ts';
@@ -89,6 +90,7 @@ function Workspace() {
   useFocusOnPlayButton();
   const page = useStore((state) => state.page);
   const isPhone = useIsNarrowWindow();
+  const omitsBottomNavigation = useStore(selectOmitsBottomNavigation);
   const isOnDetour = useStore((state) => state.placeToReturnTo !== null);
   const isInViewer = useStore((state) => state.lesson !== null);
   const assignmentLink = useStore((state) => state.scenario?.assignment);
@@ -114,7 +116,7 @@ function Workspace() {
         </Activity>
         {page !== 'run' && <OpenPage page={page} />}
       </div>
-      {isPhone && <BottomNavigation />}
+      {isPhone && !omitsBottomNavigation && <BottomNavigation />}
     </div>
   );
 }

@@ -30,9 +30,9 @@ export const hasBottomSheet = (layout: Layout): boolean => layout === 'tablet' |
 export const startsWithTimelineOpen = (size: WindowSize): boolean =>
   size.height >= MIN_HEIGHT_FOR_OPEN_TIMELINE && layoutOf(size) !== 'phone';
 
-/** The combined height of the app bar, the headline and the playback controls, and on a phone the bottom navigation. */
+/** The combined height of the app bar, the headline and the playback controls, and on a phone the tools. */
 const FIXED_BARS_HEIGHT = 196;
-const PHONE_FIXED_BARS_HEIGHT = 224;
+const PHONE_FIXED_BARS_HEIGHT = 228;
 /** The timeline grows only after the cluster view has this height. */
 const COMFORTABLE_CLUSTER_HEIGHT = 420;
 const MIN_TIMELINE_HEIGHT = 166;
@@ -53,13 +53,10 @@ export function availableTimelineHeight(size: WindowSize): number {
 /** The usual height of the bar with an assignment's goals, in a narrow window. */
 export const TASK_BAR_HEIGHT = 96;
 
-/** On a phone, the side panel gives this much of its height to the cluster's row of actions. */
-export const PHONE_ACTIONS_HEIGHT = 48;
-
 /** A collapsed sheet shows only the panel's tabs. */
 export const COLLAPSED_SHEET_HEIGHT = 45;
-const MIN_PHONE_SHEET_HEIGHT = 176;
-const MAX_PHONE_SHEET_HEIGHT = 218;
+/** A server's card lies over the sheet, and must not cover the playback controls. */
+const MIN_PHONE_SHEET_HEIGHT = 184;
 /** The share of the window's height that a half-open sheet takes. */
 const SHEET_SHARES = { normal: 0.31, tall: 0.38 };
 
@@ -67,7 +64,10 @@ const SHEET_SHARES = { normal: 0.31, tall: 0.38 };
 export function halfSheetHeight(size: WindowSize, isTall: boolean): number {
   const height = Math.round(SHEET_SHARES[isTall ? 'tall' : 'normal'] * size.height);
   if (layoutOf(size) !== 'phone') return height;
-  return Math.max(MIN_PHONE_SHEET_HEIGHT, isTall ? height : Math.min(MAX_PHONE_SHEET_HEIGHT, height));
+  if (isTall) return Math.max(MIN_PHONE_SHEET_HEIGHT, height);
+  // The sheet takes exactly the room of the logs, so that the servers stay where they are.
+  const replacesLogs = logsPlacementOf(size, COLLAPSED_SHEET_HEIGHT) === 'below';
+  return replacesLogs ? COLLAPSED_SHEET_HEIGHT + STACKED_LOGS_HEIGHT : MIN_PHONE_SHEET_HEIGHT;
 }
 
 /** Where the logs are, relative to the cluster. With 'instead', there is room for only one, and a button switches. */
@@ -76,7 +76,7 @@ export type LogsPlacement = 'beside' | 'below' | 'instead';
 /** The least height of logs that are below the cluster. It fits five rows, the indexes and the legend. */
 export const STACKED_LOGS_HEIGHT = 196;
 const MIN_CLUSTER_HEIGHT = 280;
-const MIN_PHONE_CLUSTER_HEIGHT = 185;
+const MIN_PHONE_CLUSTER_HEIGHTS = { aboveLogs: 260, aboveTools: 185 };
 const MIN_WIDTH_FOR_LOGS_IN_SHORT_LAYOUT = 840;
 
 /** `occupiedHeight` is the combined height of the timeline, the bottom sheet and an assignment's bar, where shown. */
@@ -91,6 +91,15 @@ export function logsPlacementOf(size: WindowSize, occupiedHeight: number): LogsP
     case 'short':
       return size.width >= MIN_WIDTH_FOR_LOGS_IN_SHORT_LAYOUT ? 'beside' : 'instead';
     case 'phone':
-      return heightForClusterAndBars - PHONE_FIXED_BARS_HEIGHT >= MIN_PHONE_CLUSTER_HEIGHT ? 'below' : 'instead';
+      return heightForClusterAndBars - PHONE_FIXED_BARS_HEIGHT >= MIN_PHONE_CLUSTER_HEIGHTS.aboveLogs
+        ? 'below'
+        : 'instead';
   }
+}
+
+/** Whether the tools have a row of their own, as in Step by step. Otherwise, they are inside the cluster view. */
+export function hasRoomForDockedTools(size: WindowSize, occupiedHeight: number): boolean {
+  const layout = layoutOf(size);
+  if (layout !== 'phone') return layout === 'wide' || layout === 'medium';
+  return size.height - occupiedHeight - PHONE_FIXED_BARS_HEIGHT >= MIN_PHONE_CLUSTER_HEIGHTS.aboveTools;
 }

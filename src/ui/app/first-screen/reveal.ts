@@ -8,6 +8,8 @@ export function revealFirstScreen(firstScreen: HTMLElement): void {
   // If a run is stored, the app may offer to restore it instead of showing the welcome panel, so the panel stays hidden.
   const showsWelcome = !hasLink && browserEnvironment.isFirstVisit() && readStored('run') === undefined;
   firstScreen.querySelector<HTMLElement>('[data-region="panel"]')!.hidden = !showsWelcome;
+  // Without the welcome, Live has no bottom navigation.
+  firstScreen.querySelector<HTMLElement>('[data-window="narrow"] > nav')!.hidden = !showsWelcome;
   // The URL's hash may lead to any page, so no navigation link is marked as the current one.
   if (hasLink) for (const link of firstScreen.querySelectorAll('[aria-current]')) link.removeAttribute('aria-current');
 

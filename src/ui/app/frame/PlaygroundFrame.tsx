@@ -3,9 +3,9 @@ import {
   COLLAPSED_SHEET_HEIGHT,
   halfSheetHeight,
   hasBottomSheet,
+  hasRoomForDockedTools,
   layoutOf,
   logsPlacementOf,
-  PHONE_ACTIONS_HEIGHT,
   STACKED_LOGS_HEIGHT,
   TASK_BAR_HEIGHT,
 } from '#ui/geometry/frame-layout.ts';
@@ -22,6 +22,7 @@ import { Frame, type FrameRegions, LoadingPlaceholder, useTimelineSize } from '.
 import styles from './PlaygroundFrame.module.css';
 import { SheetHandle, type SheetSize } from './SheetHandle.tsx';
 import { frameText } from './text.ts';
+import { usePanelOnDemand } from './use-panel-on-demand.ts';
 
 /** Loaded on demand, because the first screen doesn't show it. */
 const SpaceTime = lazyComponent(async () => (await import('#ui/views/spacetime/SpaceTime.tsx')).SpaceTime);
@@ -56,28 +57,35 @@ export function PlaygroundFrame({ headline, panel, playback, panelKind, classNam
   const sheetHeight = panelSize === 'collapsed' ? COLLAPSED_SHEET_HEIGHT : halfSheetHeight(windowSize, needsTallSheet);
   const occupiedHeight = (showsTimeline ? timeline.height : 0) + (isSheet ? sheetHeight : 0) + taskBarHeight;
   const hidesLogs = showsSpaceTime || (layout === 'phone' && fitsContent);
-  const logsPlacement = hidesLogs ? 'hidden' : logsPlacementOf(windowSize, occupiedHeight);
+  const isPhonePanel = layout === 'phone' && !fitsContent;
+  const givesWayToPanel = isPhonePanel && panelSize !== 'collapsed';
+  const logsPlacement = hidesLogs
+    ? 'hidden'
+    : givesWayToPanel
+      ? 'instead'
+      : logsPlacementOf(windowSize, occupiedHeight);
+  usePanelOnDemand(isPhonePanel, logsPlacement === 'below');
   // With 'instead', there is room for either the cluster or the logs, and `viewIfOnlyOneFits` says which one is shown.
   const canSwitchView = logsPlacement === 'instead' && !isCoveredBySheet;
 
   // Directly above the playback controls, the tools are where Step by step has them, even with the timeline open.
-  const hasDockedTools = (layout === 'wide' || layout === 'medium') && !showsSpaceTime;
+  const hasDockedTools = hasRoomForDockedTools(windowSize, occupiedHeight) && !hidesLogs && !isCoveredBySheet;
 
   function chooseViews(): FrameRegions {
     if (isLoading) return {};
     if (showsSpaceTime) return { primary: <SpaceTime missingName="The space-time diagram" /> };
-    if (logsPlacement === 'instead' && viewIfOnlyOneFits === 'logs') return { primary: <Logs /> };
-    return {
-      primary: <DeferredClusterView hasDockedTools={hasDockedTools} />,
-      tools: hasDockedTools && <DockedToolbar form="row" canDraw />,
-      logs: (logsPlacement === 'beside' || logsPlacement === 'below') && <Logs />,
-    };
+    const showsOnlyLogs = logsPlacement === 'instead' && viewIfOnlyOneFits === 'logs';
+    const primary = !showsOnlyLogs && <DeferredClusterView hasDockedTools={hasDockedTools} />;
+    const tools = hasDockedTools && <DockedToolbar form="row" canDraw />;
+    // The logs keep their region when they take the cluster's place, and so their focus and their scroll position.
+    const logs = (showsOnlyLogs || logsPlacement === 'beside' || logsPlacement === 'below') && <Logs />;
+    return layout === 'phone' ? { primary, logs, tools } : { primary, tools, logs };
   }
   const timelineView = showsTimeline && <Timeline missingName="The timeline" />;
-  const playbackRegions = hasDockedTools ? { timeline: timelineView, playback } : { playback, timeline: timelineView };
-  const makesRoomForActions = layout === 'phone' && panelKind === 'tabs' && panelSize === 'half' && !needsTallSheet;
+  const playbackRegions =
+    hasDockedTools && !isSheet ? { timeline: timelineView, playback } : { playback, timeline: timelineView };
   const sizes = {
-    '--sheet-height': `${sheetHeight - (makesRoomForActions ? PHONE_ACTIONS_HEIGHT : 0)}px`,
+    '--sheet-height': `${sheetHeight}px`,
     '--stacked-logs-height': `${STACKED_LOGS_HEIGHT}px`,
   };
   return (
@@ -113,6 +121,7 @@ export function PlaygroundFrame({ headline, panel, playback, panelKind, classNam
 function usePanelSize(panelKind: Props['panelKind']): readonly [SheetSize, (size: SheetSize) => void] {
   const [isFull, setFull] = useState(false);
   const isClosed = useStore((state) => !state.panelOpen) && panelKind === 'tabs';
+  if (isClosed && isFull) setFull(false);
   const resize = (size: SheetSize) => {
     setFull(size === 'full');
     if (panelKind === 'tabs') actions.setPanelOpen(size !== 'collapsed');

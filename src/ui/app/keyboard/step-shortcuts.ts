@@ -45,13 +45,13 @@ export const stepShortcuts: readonly Shortcut[] = [
     .map(overrideShortcut(['spaceTime'], () => actions.setHistoryView('spaceTime')))
     .map(
       overrideShortcut(['panel'], ({ state }) =>
-        state.isPanelOverSteps ? actions.closePanelOverSteps() : actions.openPanel(state.panelTab),
+        state.isPanelRequested ? actions.closeRequestedPanel() : actions.openPanel(state.panelTab),
       ),
     )
     .map(
       overrideShortcut(['escape'], (context, original) =>
-        context.state.isPanelOverSteps && context.state.pointerTool === 'select'
-          ? actions.closePanelOverSteps()
+        context.state.isPanelRequested && context.state.pointerTool === 'select'
+          ? actions.closeRequestedPanel()
           : original(context),
       ),
     ),

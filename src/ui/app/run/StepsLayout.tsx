@@ -55,7 +55,7 @@ function selectFocusedTarget({ target, key }: { readonly target: EventTarget; re
 }
 
 function closeSidePanel(): void {
-  actions.closePanelOverSteps();
+  actions.closeRequestedPanel();
   document.getElementById('playback')?.focus();
 }
 
@@ -66,7 +66,7 @@ export function StepsLayout(): ReactNode {
   const layout = useLayout();
   const [choice, chooseVoters] = useVoterChoice();
   const view = useStepView(choice?.step);
-  const hasSidePanel = useStore((state) => state.isPanelOverSteps);
+  const hasSidePanel = useStore((state) => state.isPanelRequested);
   const showsText = useStore((state) => state.showsText);
   const needsList = useStore(
     (state) => state.showsText || selectHasStoryToRead(state) || state.isNotesEditorOpen || selectHasLaterSteps(state),

@@ -81,7 +81,7 @@ export function createCommands({
     const params = { minId: minStepId(scenario), animates: !reducedMotion, view: view.getViewport(serverCount) };
     const { kind } = getState().selection;
     const keepsSelection =
-      kind === 'none' || (kind === 'server' && (getState().isPanelOverSteps || getState().presenting));
+      kind === 'none' || (kind === 'server' && (getState().isPanelRequested || getState().presenting));
     setState({ isNotesEditorOpen: false, ...(!keepsSelection && { selection: { kind: 'none' } }) });
     const reply = await (typeof step === 'string'
       ? session.request({ type: step === 'next' ? 'takeNextStep' : 'takeRandomStep', ...params })

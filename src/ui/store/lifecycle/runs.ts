@@ -292,7 +292,7 @@ const VIEW_OF_NEW_RUN = {
   quizCaption: '',
   isScenarioStarted: false,
   sharedCommands: null,
-  isPanelOverSteps: false,
+  isPanelRequested: false,
 } as const satisfies Partial<State>;
 
 function validateNewRun(seed: number, servers: number, currentSize: number): string {

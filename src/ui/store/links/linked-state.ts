@@ -22,7 +22,7 @@ export const FIELDS_AFFECTING_URL = [
   'historyView',
   'viewIfOnlyOneFits',
   'panelTab',
-  'isPanelOverSteps',
+  'isPanelRequested',
   'settingsSection',
   'selection',
   'viewpointServer',

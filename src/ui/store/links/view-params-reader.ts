@@ -26,7 +26,7 @@ export function fromViewParams(params: LinkViewState, state: LinkedRunState): Pa
     selection: readSelection(selection, state) ?? { kind: 'none' },
     viewpointServer: viewAsServer <= state.serverCount ? viewAsServer : NO_SERVER,
     selectedRule: rule,
-    isPanelOverSteps: tab !== undefined || selection !== '',
+    isPanelRequested: tab !== undefined || selection !== '',
   };
 }
 

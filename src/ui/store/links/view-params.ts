@@ -7,7 +7,7 @@ import { NO_SERVER } from '#ui/geometry/server-ids.ts';
 export function toViewParams(state: ViewState): LinkViewState {
   const { historyView, viewIfOnlyOneFits, panelTab, settingsSection, selection, viewpointServer, selectedRule } = state;
   // Only the side panel shows a tab, a selection or a rule there.
-  if (selectShowsSteps(state) && !state.isPanelOverSteps) return viewIfOnlyOneFits === 'logs' ? { view: 'logs' } : {};
+  if (selectShowsSteps(state) && !state.isPanelRequested) return viewIfOnlyOneFits === 'logs' ? { view: 'logs' } : {};
   const view = historyView === 'spaceTime' ? 'space-time' : viewIfOnlyOneFits === 'logs' ? 'logs' : undefined;
   const selectionParam = selectionText(selection);
   return {

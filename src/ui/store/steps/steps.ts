@@ -216,7 +216,7 @@ export function createSteps({
     setStepByStep(isStepByStep: boolean): void {
       const { isManualClock, reducedMotion } = getState();
       playback.pause();
-      setState({ isStepByStep, isPanelOverSteps: false, pointerTool: 'select', partitionSide: [] });
+      setState({ isStepByStep, isPanelRequested: false, pointerTool: 'select', partitionSide: [] });
       if (isStepByStep) setState({ ...STEPS_VIEW, selection: { kind: 'none' } });
       else if (!isManualClock && !reducedMotion) playback.play();
     },

@@ -42,8 +42,8 @@ export interface ViewState {
   readonly isStepByStep: boolean;
   /** Whether Step by step shows the steps as text instead of as a list. */
   readonly showsText: boolean;
-  /** Whether Step by step shows the side panel, which it otherwise leaves out. */
-  readonly isPanelOverSteps: boolean;
+  /** Whether the user or a link has asked for the side panel. Step by step and a phone start without it. */
+  readonly isPanelRequested: boolean;
   /** The number of servers in the log editor: the size that was last chosen there or for a new run. */
   readonly logEditorServerCount: number;
   readonly selection: Selection;
@@ -158,7 +158,7 @@ export const initialViewState: ViewState = {
   runsStudentCode: false,
   isStepByStep: false,
   showsText: false,
-  isPanelOverSteps: false,
+  isPanelRequested: false,
   logEditorServerCount: 5,
   selection: { kind: 'none' },
   pointerTool: 'select',

@@ -46,8 +46,8 @@ export function createView({ getState, setState }: SliceStore<ViewState>) {
 
   /** Shows the side panel at a tab, or at a part of a tab. */
   function openPanel(destination: PanelDestination): void {
-    const isPanelOverSteps = destination !== 'notes';
-    setState({ panelOpen: true, isPanelOverSteps, requestedPanelAnchor: null, ...PANEL_DESTINATIONS[destination] });
+    const isPanelRequested = destination !== 'notes';
+    setState({ panelOpen: true, isPanelRequested, requestedPanelAnchor: null, ...PANEL_DESTINATIONS[destination] });
   }
 
   const actions = {
@@ -75,7 +75,7 @@ export function createView({ getState, setState }: SliceStore<ViewState>) {
     closeNotesEditor: (): void => setState({ isNotesEditorOpen: false }),
     setScenarioQuestionOpen: (isScenarioQuestionOpen: boolean): void => setState({ isScenarioQuestionOpen }),
     setPanelOpen: (panelOpen: boolean): void => setState({ panelOpen }),
-    closePanelOverSteps: (): void => setState({ isPanelOverSteps: false }),
+    closeRequestedPanel: (): void => setState({ isPanelRequested: false }),
     setHistoryView: (historyView: ViewState['historyView']): void => setState({ historyView }),
     setTimelineExpanded: (isTimelineExpanded: boolean | null): void => setState({ isTimelineExpanded }),
     scrollServerRows: (rowDelta: number, hiddenRowCount: number): void =>

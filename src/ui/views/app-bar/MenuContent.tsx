@@ -5,9 +5,10 @@ import { pageText } from '#ui/components/page/text.ts';
 import { actionMenuItem, type ActionMenuItem } from '#ui/components/ui-actions/menu-item.ts';
 import { useIsNarrowWindow } from '#ui/hooks/use-screen.ts';
 import { icons, ToggleGroup } from '#ui/kit/controls/index.ts';
-import { actions, selectShowsSteps, useStore } from '#ui/store/index.ts';
+import { actions, useStore } from '#ui/store/index.ts';
 import { MAIN_PAGES } from './main-pages.ts';
 import styles from './MenuContent.module.css';
+import { selectHasNavigationInMenu } from './navigation-place.ts';
 import { NavigationLink } from './NavigationLink.tsx';
 import { appBarText } from './text.ts';
 
@@ -27,7 +28,7 @@ const menuText = {
 export function MenuContent({ popoverId }: { readonly popoverId: string }) {
   const isRunVisible = useStore((state) => state.page === 'run');
   const isPhone = useIsNarrowWindow();
-  const hidesBottomNavigation = useStore(selectShowsSteps) && isRunVisible && isPhone;
+  const hasNavigation = useStore(selectHasNavigationInMenu) && isPhone;
   const renderAction = (icon: ReactNode, { label, shortcut, onSelect }: Omit<ActionMenuItem, 'id'>) => (
     <button type="button" popoverTarget={popoverId} popoverTargetAction="hide" onClick={onSelect}>
       {icon}
@@ -37,7 +38,7 @@ export function MenuContent({ popoverId }: { readonly popoverId: string }) {
   );
   return (
     <>
-      {hidesBottomNavigation && (
+      {hasNavigation && (
         <nav
           className={styles.actions}
           aria-label={appBarText.navigation}
