@@ -156,6 +156,12 @@ export function statusNotes(
   ];
 }
 
+/** Below a row, “down” would be directly above the next server's name. The row's symbol says the same. */
+export const withoutStatusWord = <Row extends Pick<StillRow, 'state' | 'notes'>>(row: Row): Row => ({
+  ...row,
+  notes: row.notes.filter(({ texts }) => texts[0] !== row.state.status),
+});
+
 /** Marks the last entry that a server has applied although it is not committed. */
 export function wrongApplicationMarks(entries: readonly StillEntry[], lastApplied: Index): readonly LogMark[] {
   const entry = entries.findLast(({ index, look }) => index <= lastApplied && look === 'uncommitted');

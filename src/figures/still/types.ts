@@ -121,6 +121,8 @@ export type PointerKind = (typeof POINTER_KINDS)[number];
 export interface StillField {
   readonly id: string;
   readonly title: string;
+  /** Replaces the title if the entries need the room for their commands. */
+  readonly shortTitle?: string;
 }
 
 export interface FieldValue {

@@ -95,9 +95,11 @@ function titleShapes({ wording, fields }: Still, columns: readonly LogColumn[], 
   return [
     above(textLine(wording.terms === 'hidden' ? '' : 'term', MUTED), laneWidth, roleWidth),
     ...indexes,
-    ...fields.flatMap(({ id, title }) => {
+    ...fields.flatMap(({ id, title, shortTitle = title }) => {
       const column = layout.fields.get(id);
-      return column ? above(textLine(title, MUTED), column.left, column.width) : [];
+      if (!column) return [];
+      const shown = textLine(title).width <= column.width ? title : shortTitle;
+      return above(textLine(shown, MUTED), column.left, column.width);
     }),
   ];
 }

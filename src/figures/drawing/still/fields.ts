@@ -9,20 +9,21 @@ import { type Size, textSizeIn } from './entry.ts';
 const PADDING = 5;
 const MAX_VALUE_WIDTH = 136;
 
-/** The width of each field's column. A `narrow` one may have to shorten or wrap its values. */
+/** The width of each field's column. A `narrow` one may have to shorten its title, and shorten or wrap its values. */
 export const measureFields = (stills: readonly Still[]): readonly (StillField & Record<'narrow' | 'full', number>)[] =>
-  Array.from(new Map(stills.flatMap(({ fields }) => fields.map(({ id, title }) => [id, title]))), ([id, title]) => {
+  Array.from(new Map(stills.flatMap(({ fields }) => fields.map((field) => [field.id, field]))), ([id, field]) => {
+    const titles = [field.title, field.shortTitle ?? field.title];
     const values = stills.flatMap(({ rows }) => rows.flatMap((row) => row.values[id] ?? []));
     const widthOf = (form: number): number =>
       Math.max(
-        textLine(title).width + 4,
+        textLine(titles.at(form)!).width + 4,
         Math.min(
           MAX_VALUE_WIDTH,
           widest(values.map(({ texts, isEmpty }) => textLine(texts.at(form)!, { isBold: !isEmpty }))),
         ) +
           2 * PADDING,
       );
-    return { id, title, narrow: Math.min(widthOf(0), widthOf(-1)), full: widthOf(0) };
+    return { ...field, narrow: Math.min(widthOf(0), widthOf(-1)), full: widthOf(0) };
   });
 
 /** A value that has changed has its earlier value if there is room, and is highlighted unless it `isQuiet`. */

@@ -25,7 +25,7 @@ const MAX_PITCH = 84;
 const MIN_PITCHES = { forLegend: 27, forNotesBelow: 37, forThreeLines: 51 };
 const MIN_ROW_GAP = 4;
 /** A phone's rows are no higher than this needs, which leaves more room for the text below the picture. */
-const MAX_CELL_HEIGHTS = { wide: 58, narrow: 44, crowdedPhone: 34 };
+export const MAX_CELL_HEIGHTS = { wide: 58, narrow: 44, crowdedPhone: 34 };
 export const MAX_PHONE_HEIGHT = 350;
 const MAX_UNCROWDED_ROWS = 4;
 

@@ -21,7 +21,7 @@ export interface StillRoom {
   readonly isOpenEnded?: boolean;
   /** Adds an empty column for the next entry. A question also keeps room for a field that its answer may add. */
   readonly awaits?: 'entry' | 'answer' | undefined;
-  /** The scale of a question, which its answer keeps unless the logs would no longer fit. */
+  /** The scale of a story, or of the question that this answers. It is kept unless the logs would no longer fit. */
   readonly keptScale?: StillScale;
   /** Keeps room for arcs, if that costs no text. */
   readonly keepsLane?: boolean;

@@ -1,4 +1,5 @@
 /** Explains the marks that some stills use. */
+import { withoutStatusWord } from '../../still/notes.ts';
 import type { RoleName } from '#raft/core/types.ts';
 import type { ServerStatus } from '#sim/state/node.ts';
 import { FATE_TEXTS } from '../../still/description.ts';
@@ -71,6 +72,7 @@ export function legendItems(stills: readonly Still[], layout: StillLayout): read
   const { coloring } = layout;
   const { wording } = stills[0]!;
   const rows = stills.flatMap((still) => still.rows);
+  const hasNotesBeside = !layout.notes.isBelowRow && layout.notes.height > 0;
   const entries = rows.flatMap((row) => row.entries);
   const arcs = stills.flatMap((still) => {
     const isNamed =
@@ -180,7 +182,7 @@ export function legendItems(stills: readonly Still[], layout: StillLayout): read
     ...serverItem('candidate', 'candidate', 'up'),
     ...serverItem('pre-candidate', 'preCandidate', 'up'),
     // A note usually says that a server is down.
-    ...(rows.some(({ state, notes }) => state.status === 'down' && notes.length === 0)
+    ...(rows.some((row) => row.state.status === 'down' && (hasNotesBeside ? row : withoutStatusWord(row)).notes.length === 0)
       ? serverItem('down', 'follower', 'down')
       : []),
   ];

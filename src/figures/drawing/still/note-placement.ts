@@ -2,7 +2,7 @@
 import { shortEntryRange } from '#narration/core/numbers.ts';
 import type { Index } from '#raft/core/ids.ts';
 import { calmNotesOf } from '../../still/calm.ts';
-import { essentialNote, linkNotes, note, partitionRemark } from '../../still/notes.ts';
+import { essentialNote, linkNotes, note, partitionRemark, withoutStatusWord } from '../../still/notes.ts';
 import { hasAdjacentSides } from '../../still/sides.ts';
 import type { Note, NoteTone, Still, StillRow } from '../../still/types.ts';
 import { at, EMPTY_BLOCK } from '../shapes.ts';
@@ -78,7 +78,7 @@ export function placeNotes(
   const rows = still.rows.map((row) => ({
     ...row,
     notes: [
-      ...calmNotesOf(row).map((each) => withoutPlacedEntries(withVisibleNames(each), row)),
+      ...calmNotesOf(room.isBelowRow ? withoutStatusWord(row) : row).map((each) => withoutPlacedEntries(withVisibleNames(each), row)),
       ...substituteNotes(still, row, layout, columns),
       ...linkNotes(still, row.id),
     ],

@@ -1,5 +1,6 @@
 /** Divides a still's width among the lane, the servers, the logs, the fields and the notes. */
 import { memoize } from '../../film/memoize.ts';
+import { withoutStatusWord } from '../../still/notes.ts';
 import type { Still } from '../../still/types.ts';
 import { TWO_LINE_HEIGHT } from './entry.ts';
 import { measureFields } from './fields.ts';
@@ -23,17 +24,17 @@ const NOTE_WIDTHS = { short: 84, least: 104, narrow: 150, wide: 190, preferred: 
 const MIN_LOGS_WIDTH = 100;
 /** The fields and the notes of a wide still share this much of its width, so that neither changes the size of an entry. */
 const MARGIN_SHARE = 0.385;
-const COLUMN_PITCHES = { spare: 41, ample: 54, large: 75, most: 112 };
+export const COLUMN_PITCHES = { spare: 41, ample: 54, large: 75, most: 112 };
 /** The logs mustn't look as if they couldn't grow. */
-const MIN_COLUMN_COUNT = 3;
+export const MIN_COLUMN_COUNT = 3;
 const USUAL_FIELD_WIDTH = 100;
 
 export const hasClientArcs = ({ arcs }: Still): boolean => arcs.some(({ from, to }) => from < 0 || to < 0);
 
-const usedLaneWidth = (stills: readonly Still[], size: 'narrow' | 'wide'): number =>
+export const usedLaneWidth = (stills: readonly Still[], size: 'narrow' | 'wide'): number =>
   LANE_WIDTHS[size] + (stills.some(hasClientArcs) ? LANE_WIDTHS.forClients : 0);
 
-const logsWidthWith = (table: TableMeasurements, pitchOf: (column: MeasuredColumn) => number): number =>
+export const logsWidthWith = (table: TableMeasurements, pitchOf: (column: MeasuredColumn) => number): number =>
   (table.isShared ? table.columns : []).reduce(
     (total, column) => total + pitchOf(column) - column.widths.short,
     table.logsWidth,
@@ -70,7 +71,7 @@ export function divideWidth(stills: readonly Still[], room: StillRoom, choices: 
   );
   const hasFieldsInNotes =
     width < WIDE_WIDTH && fitFields(usual.fields, usualRoom, usual.logsWidth, keptWidth).length < usual.fields.length;
-  const isBelowRow = (fullNotesWidth > 0 || hasFieldsInNotes) && notesBeside === null && choices.below !== null;
+  const isBelowRow = notesBeside === null && choices.below !== null && (hasFieldsInNotes || hasNotesForBelow(stills));
   const heights = isBelowRow ? choices.below! : choices.beside;
   const { pitch, cellHeight } = heights;
   const table = isBelowRow ? measureTable(stills, cellHeight, usual.fields) : usual;
@@ -119,6 +120,9 @@ export function divideWidth(stills: readonly Still[], room: StillRoom, choices: 
   const scale = { ...heights, columnPitch, lastColumns };
   return { laneWidth, roleWidth, logsLeft, ...scale, ...fields, notes, columnsOf, fieldsOf };
 }
+
+const hasNotesForBelow = (stills: readonly Still[]): boolean =>
+  widthOfNotes(stills.map((still) => ({ ...still, rows: still.rows.map(withoutStatusWord) }))) > 0;
 
 /** Stills with the same fields give them the same widths. */
 function fieldSetsOf(stills: readonly Still[]): (still: Still) => TableMeasurements['fields'] {
@@ -237,7 +241,8 @@ function fitFields(
   const widthAt = (level: 'narrow' | 'full'): number => widthWithGaps(fields.map((field) => field[level]));
   if (fields.length > 0 && widthAt('narrow') + (keptWidth || Math.min(logsWidth, MIN_LOGS_WIDTH)) > room + 0.01)
     return fitFields(fields.slice(0, -1), room, logsWidth, keptWidth);
-  const spare = room - (keptWidth || Math.min(logsWidth, room / 2)) - widthAt('narrow');
+  const fitsTexts = logsWidth + widthAt('narrow') <= room;
+  const spare = room - (keptWidth || (fitsTexts ? logsWidth : Math.min(logsWidth, room / 2))) - widthAt('narrow');
   const share = spare / (widthAt('full') - widthAt('narrow') || 1);
   return fields.map(({ narrow, full }) => narrow + Math.max(0, Math.min(1, share)) * (full - narrow));
 }

@@ -76,7 +76,7 @@ export function createSlideScenes(
         fetchSlideScene(slide),
         hasLogs(slide) && !slide.figure ? ensembleEndingAt(laidOutWith(keepsScale ? first : slide).at(-1)!) : [],
       ]);
-      return { ...slideScene, ensemble, keepsScale, keepsRoomBesideRing };
+      return { ...slideScene, ensemble, keepsScale, isStory: isFromScenario, keepsRoomBesideRing };
     },
     clipOf: fetchOnce(async (slide) => {
       const previous = slides[slides.indexOf(slide) - 1];

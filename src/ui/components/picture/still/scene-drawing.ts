@@ -18,7 +18,7 @@ import type { SlideScene, SlideSetting } from '../slide-context.ts';
 import type { PictureViewProps } from '../types.ts';
 import { sceneForView } from '../view-scene.ts';
 import { withShownNames } from './server-names.ts';
-import { sharedLayoutOf } from './shared-layout.ts';
+import { sharedLayoutOf, sharedScaleOf } from './shared-layout.ts';
 import { hasOnlyLogs, stillOf, type StillOptions } from './still-of.ts';
 
 /** A picture's units for each pixel of a still, which makes its smallest text a little over 22 units. */
@@ -45,7 +45,7 @@ export interface SceneDrawing {
 /** Changes a scene's still before it is laid out. */
 export type StillAdaptation = (still: Still, scene: Scene) => Still;
 
-type StillSetting = { readonly [Key in 'ensemble' | 'keepsScale']?: SlideSetting[Key] | undefined };
+type StillSetting = { readonly [Key in 'ensemble' | 'keepsScale' | 'isStory']?: SlideSetting[Key] | undefined };
 
 /** A phone's question leaves the rest of a higher box to its answer, which often has more lines below its rows. */
 const MAX_QUESTION_HEIGHT_ON_PHONE = 288;
@@ -53,7 +53,7 @@ const MAX_QUESTION_HEIGHT_ON_PHONE = 288;
 /** Makes and lays out the stills for a view of one size. */
 function createDrafter(
   { width, height }: PictureSize,
-  ensemble: readonly SlideScene[],
+  { ensemble = [], isStory = false }: StillSetting,
   adapt: StillAdaptation,
   isCompared: boolean,
 ) {
@@ -83,9 +83,14 @@ function createDrafter(
   }
 
   function layoutOf(slideScene: SlideScene, stills = [stillFor(slideScene)]): StillLayout {
-    const own = layOutStills(stills, roomFor(slideScene, awaitedBy(slideScene)));
+    const keepsStoryScale = isStory && isNarrow && ensemble.length > 0 && hasOnlyLogs(slideScene.scene.focus);
+    const story = keepsStoryScale && {
+      height: room.height,
+      keptScale: sharedScaleOf(ensemble, { ...room, awaits: awaitedBy(ensemble.at(-1)!) }, stillFor),
+    };
+    const own = layOutStills(stills, { ...roomFor(slideScene, awaitedBy(slideScene)), ...story });
     if (ensemble.length < 2) return own;
-    const sharedRoom = roomFor(slideScene, awaitedBy(ensemble.at(-1)!));
+    const sharedRoom = { ...roomFor(slideScene, awaitedBy(ensemble.at(-1)!)), ...story };
     return sharedLayoutOf({ scene: slideScene.scene, still: stills[0]!, own }, ensemble, sharedRoom, stillFor);
   }
 
@@ -96,7 +101,7 @@ const unchanged = (still: Still): Still => still;
 
 /** The width that an answer's logs need to keep the scale of their question, which is the last slide of `ensemble`. */
 export function widthAtQuestionScale(scene: Scene, questionSize: PictureSize, ensemble: readonly SlideScene[]): number {
-  const { logsLeft, laneWidth, columnPitch } = createDrafter(questionSize, ensemble, unchanged, false).layoutOf(
+  const { logsLeft, laneWidth, columnPitch } = createDrafter(questionSize, { ensemble }, unchanged, false).layoutOf(
     ensemble.at(-1)!,
   );
   const logsRight = logsLeft - laneWidth + LANE_WIDTHS.narrow + columnPitch * (scene.logs.last + 1 - scene.logs.first);
@@ -108,15 +113,16 @@ export function drawScene(
   { scene, width, height, hidesAnswerSpoilers, questionWidth = width }: PictureViewProps,
   other: Scene | null = null,
   adapt: StillAdaptation = unchanged,
-  { ensemble = [], keepsScale = false }: StillSetting = {},
+  setting: StillSetting = {},
 ): SceneDrawing {
-  const drafter = createDrafter({ width, height }, ensemble, adapt, other !== null);
+  const { ensemble = [], keepsScale = false } = setting;
+  const drafter = createDrafter({ width, height }, setting, adapt, other !== null);
   const { isNarrow, margin, room, unnamedStillOf, stillFor } = drafter;
   const slideScene = { scene, hidesAnswerSpoilers };
   const stills = (other ? [scene, other] : [scene]).map((each) => unnamedStillOf({ ...slideScene, scene: each }));
   const named = stills.map(withShownNames);
   const keptScale =
-    keepsScale && createDrafter({ width: questionWidth, height }, ensemble, adapt, false).layoutOf(ensemble.at(-1)!);
+    keepsScale && createDrafter({ width: questionWidth, height }, setting, adapt, false).layoutOf(ensemble.at(-1)!);
   const layout = keptScale
     ? layOutStills(named, { ...drafter.roomFor(slideScene, undefined), keptScale })
     : drafter.layoutOf(slideScene, named);

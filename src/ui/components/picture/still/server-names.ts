@@ -26,6 +26,6 @@ export const withShownNames = (still: Still): Still => ({
     notes: row.notes.map(inNote),
   })),
   clients: still.clients.map(({ client, notes }) => ({ client, notes: notes.map(inNote) })),
-  fields: still.fields.map(({ id, title }) => ({ id, title: rename(title) })),
+  fields: still.fields.map((field) => ({ ...field, title: rename(field.title) })),
   remarks: still.remarks.map(inNote),
 });

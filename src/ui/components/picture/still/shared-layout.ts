@@ -1,14 +1,35 @@
 /** Lays out the stills of a story's slides together, so that rows and columns stay in place from one to the next. */
-import { layoutOfStill, layOutStills, type StillLayout, type StillRoom } from '#figures/drawing/still/layout.ts';
+import { layoutOfStill, layOutStills, type StillLayout, type StillRoom, type StillScale } from '#figures/drawing/still/layout.ts';
 import { placeNotes } from '#figures/drawing/still/note-placement.ts';
+import { storyScale } from '#figures/drawing/still/story-scale.ts';
 import type { Still } from '#figures/still/types.ts';
 import type { Index } from '#raft/core/ids.ts';
 import type { Scene } from '#scene/types.ts';
 import type { SlideScene } from '../slide-context.ts';
 
-const layoutsByEnsemble = new WeakMap<readonly SlideScene[], Map<string, StillLayout>>();
-/** Each size of the window has its own layouts. */
-const MAX_KEPT_LAYOUTS = 8;
+/** Each size of the window has its own results. */
+const MAX_KEPT_RESULTS = 8;
+
+function createEnsembleCache<Result>() {
+  const resultsByEnsemble = new WeakMap<readonly SlideScene[], Map<string, Result>>();
+  return (ensemble: readonly SlideScene[], key: string, compute: () => Result): Result => {
+    const results = resultsByEnsemble.get(ensemble) ?? new Map<string, Result>();
+    if (results.size > MAX_KEPT_RESULTS) results.clear();
+    resultsByEnsemble.set(ensemble, results);
+    if (!results.has(key)) results.set(key, compute());
+    return results.get(key)!;
+  };
+}
+
+const cachedLayout = createEnsembleCache<StillLayout>();
+const cachedScale = createEnsembleCache<StillScale>();
+
+/** On a phone, even a slide with its own layout has entries of this size. */
+export const sharedScaleOf = (
+  ensemble: readonly SlideScene[],
+  room: Parameters<typeof storyScale>[1],
+  stillFor: (slideScene: SlideScene) => Still,
+): StillScale => cachedScale(ensemble, `${room.width} ${room.height}`, () => storyScale(ensemble.map(stillFor), room));
 
 /** `stillFor` must depend only on the scene and the room. A slide keeps its `own` layout if it would otherwise say less. */
 export function sharedLayoutOf(
@@ -17,18 +38,15 @@ export function sharedLayoutOf(
   room: StillRoom,
   stillFor: (slideScene: SlideScene) => Still,
 ): StillLayout {
-  const layouts = layoutsByEnsemble.get(ensemble) ?? new Map<string, StillLayout>();
-  if (layouts.size > MAX_KEPT_LAYOUTS) layouts.clear();
-  layoutsByEnsemble.set(ensemble, layouts);
   const key = JSON.stringify([room.width, room.height, placeOfLogs(scene), castOf(still)]);
-  if (!layouts.has(key)) {
+  const layout = cachedLayout(ensemble, key, () => {
     const stills = ensemble
       .filter((other) => placeOfLogs(other.scene) === placeOfLogs(scene))
       .map(stillFor)
       .filter((other) => castOf(other) === castOf(still));
-    layouts.set(key, stills.length > 1 ? layOutStills(stills, room) : own);
-  }
-  const shared = { ...layouts.get(key)!, coloring: own.coloring };
+    return stills.length > 1 ? layOutStills(stills, room) : own;
+  });
+  const shared = { ...layout, coloring: own.coloring };
   const kept = contentsOf(still, shared);
   const possible = contentsOf(still, own);
   return kept.every((count, i) => count >= possible[i]!) ? shared : own;

@@ -31,6 +31,7 @@ import { shortEntryRange } from '#narration/core/numbers.ts';
 import type { Index, ServerId } from '#raft/core/ids.ts';
 import type { Scene } from '#scene/types.ts';
 import { entryAt, entryState, type LogEntryData } from '#ui/geometry/logs/cells.ts';
+import { SERVER_FIELDS } from '../../fields/server-fields.ts';
 import { isServerInFocus } from '../parts/focus.ts';
 import { chooseTableServers, omittedServersText } from '../state/shown-servers.ts';
 import { indexesOf, snapshotOfRow, toStillEntry } from './entries.ts';
@@ -70,7 +71,7 @@ export function stillOf(scene: Scene, options: StillOptions): Still {
     rows: servers.map((server) => rowOf(scene, server, recap, ids, options)),
     clients: clientRows(scene, hidesAnswerSpoilers),
     indexes: indexesOf(scene),
-    fields: columnFields(scene).map((id) => ({ id, title: fieldTitle(scene, id) })),
+    fields: columnFields(scene).map((id) => ({ id, title: fieldTitle(scene, id), shortTitle: SERVER_FIELDS[id].title })),
     arcs:
       focus.messages?.length && (messages.length > 0 || scene.needsLongLinks)
         ? messages.map(toArc)
