@@ -63,7 +63,7 @@ async function boxOf(locator: Locator) {
   return (await locator.boundingBox())!;
 }
 
-test('a phone shows the cluster, the logs and the panel together, and the panel can be resized', async ({ page }) => {
+test('a tall phone shows the cluster and the logs, and the panel takes the place of the logs', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open({ seed: 6 });
   await tapMenuItem(page, 'More playback actions', 'Next key event');
@@ -73,8 +73,15 @@ test('a phone shows the cluster, the logs and the panel together, and the panel 
     await expect(part).toBeInViewport({ ratio: 0.99 });
   expect((await boxOf(cluster.clock)).height, 'the clock has one line').toBeLessThan(20);
 
+  await expect(page.getByRole('tabpanel')).toBeHidden();
+
+  const place = await cluster.centerOf(3);
   await cluster.tab('Events').tap();
   await expect(cluster.eventList.getByText(/becomes a candidate in term 1/)).toBeVisible();
+  await expect(logs).toBeHidden();
+  expect(await cluster.centerOf(3)).toEqual(place);
+  await cluster.button('Show the logs').tap();
+  await expect(logs).toBeInViewport({ ratio: 0.99 });
   await cluster.button(/^The panel is half open/).tap();
   await expect(logs).toBeHidden();
   await cluster.tab('Settings').tap();
@@ -139,6 +146,8 @@ test('stepping, Why? and the space-time diagram work by touch', async ({ page })
   const electionTime = await cluster.clock.innerText();
   const states = await cluster.serverStates();
 
+  await expect(details).toBeHidden();
+  await cluster.tab('Details').tap();
   await expect(details).toContainText(`S${leader} becomes the leader of term 1`);
   const firstCause = details.getByRole('list', { name: 'Causes' }).getByRole('button').first();
   const [time] = /[\d.]+ s/.exec((await firstCause.getAttribute('aria-description'))!)!;
@@ -163,11 +172,33 @@ test('stepping, Why? and the space-time diagram work by touch', async ({ page })
   await expect(cluster.server(leader)).toHaveAccessibleName(/leader/);
 });
 
-test('closing the panel of a short phone shows the logs, and keeps the main actions', async ({ page }) => {
+test('a short phone gives its room to the cluster, until something is selected', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.button(/^The panel is half open/).press('ArrowDown');
+  const details = page.getByRole('tabpanel', { name: 'Details' });
+  await expect(cluster.server(1)).toBeVisible();
+  await expect(details).toBeHidden();
+  expect((await boxOf(page.getByRole('region', { name: 'Cluster' }))).height).toBeGreaterThan(380);
+  expect((await boxOf(cluster.playbackControls)).y).toBeGreaterThan(560);
+  await expectAccessible(page);
+
+  await cluster.tap(3);
+  const card = await boxOf(page.getByRole('menu', { name: 'S3' }));
+  const playback = await boxOf(cluster.playbackControls);
+  expect(playback.y + playback.height, 'the card leaves playback in view').toBeLessThanOrEqual(card.y);
+  await cluster.cardAction('Crash').tap();
+  await expect(details).toBeInViewport({ ratio: 0.99 });
+  await page.touchscreen.tap(8, 350);
+  await expect(details).toBeHidden();
+
+  await cluster.button('Show the logs').tap();
   await expect(page.getByRole('region', { name: 'Logs' }).getByText('S5').first()).toBeInViewport();
   await expect(cluster.button('Cut a link')).toBeInViewport();
+
+  await expect(page.getByRole('navigation', { name: 'Main' })).toBeHidden();
+  await cluster.button('Menu').tap();
+  await page.getByRole('link', { name: 'Practice' }).tap();
+  await expect(page).toHaveTitle(/^Practice/);
+  await expect(page.getByRole('navigation', { name: 'Main' })).toBeInViewport();
 });

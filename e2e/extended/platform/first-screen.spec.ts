@@ -49,6 +49,14 @@ test('on a phone, Step by step opens if it was chosen before the app had loaded'
   await expect(page.getByText('Select a server, and elect it.')).toBeVisible();
 });
 
+test('a phone has no bottom navigation before Live has loaded, unless the welcome is open', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await delayApp(page);
+  await open(page, './#cluster?seed=1');
+  await expect(page.getByRole('banner')).toBeVisible();
+  await expect(page.getByRole('navigation', { name: 'Main' })).toBeHidden();
+});
+
 test('the first screen shows only what this visitor will see', async ({ page }) => {
   await delayApp(page);
   // Each URL has a different query, so that it loads a new page.

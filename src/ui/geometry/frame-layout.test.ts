@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
 import {
   availableTimelineHeight,
+  COLLAPSED_SHEET_HEIGHT,
   halfSheetHeight,
+  hasRoomForDockedTools,
   layoutOf,
   logsPlacementOf,
+  STACKED_LOGS_HEIGHT,
   startsWithTimelineOpen,
 } from './frame-layout.ts';
 import { rowLayout } from './row-layout.ts';
@@ -36,15 +39,27 @@ test.each([
   expect(logsPlacementOf({ width, height }, occupied)).toBe(placement),
 );
 
-test('a phone shows the cluster and the logs together if the bottom sheet leaves room', () => {
+test('only a tall phone has the logs below the cluster, and its open sheet takes exactly their room', () => {
   const [tall, small] = [
-    { width: 390, height: 844 },
+    { width: 412, height: 780 },
     { width: 390, height: 664 },
   ];
-  expect(logsPlacementOf(tall, halfSheetHeight(tall, false))).toBe('below');
-  expect(logsPlacementOf(small, halfSheetHeight(small, false))).toBe('instead');
-  expect(logsPlacementOf(small, 45)).toBe('below');
+  expect(logsPlacementOf(tall, COLLAPSED_SHEET_HEIGHT)).toBe('below');
+  expect(logsPlacementOf(small, COLLAPSED_SHEET_HEIGHT)).toBe('instead');
+  expect(halfSheetHeight(tall, false) - COLLAPSED_SHEET_HEIGHT).toBe(STACKED_LOGS_HEIGHT);
+  expect(halfSheetHeight(small, false)).toBeLessThan(STACKED_LOGS_HEIGHT);
 });
+
+test.each([
+  [1366, 657, 166, true],
+  [768, 1024, 45, false],
+  [844, 390, 0, false],
+  [390, 664, 184, true],
+  [375, 553, 45, true],
+  [375, 553, 184, false],
+])('in a window of %i × %i with %i px taken, the tools have their own row: %s', (width, height, occupied, isDocked) =>
+  expect(hasRoomForDockedTools({ width, height }, occupied)).toBe(isDocked),
+);
 
 test.each([
   [1366, 657],

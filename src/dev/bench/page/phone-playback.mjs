@@ -41,8 +41,9 @@ export function measure({ otherBuild, rounds }) {
  */
 async function recordPlayback(page, link, isPanelOpen) {
   await page.goto(link);
-  const panelHandle = page.getByRole('button', { name: /^The panel is half open/ });
-  await (isPanelOpen ? panelHandle.waitFor() : panelHandle.press('ArrowDown'));
+  // An older build starts with the panel open.
+  await page.getByRole('tab', { name: 'Details' }).tap();
+  if (!isPanelOpen) await page.getByRole('button', { name: /^The panel is half open/ }).press('ArrowDown');
   await page.getByRole('button', { name: 'Play', exact: true }).tap();
   await page.waitForTimeout(WARM_UP_MS);
   await throttleCpu(page);

@@ -24,6 +24,20 @@ const RIVALS = [...LED, 'isolate S1', 'write x=1', 'elect S2', 'write x=2', 'rep
 
 const partsAfter = (...lines: readonly string[]): Parts => drawAlone(lastStillOf(...lines)).shapes;
 
+describe('a server that was already down', () => {
+  const down = ['servers: 5', 'options: no noop', 'elect S1', 'write 5 entries', 'replicate', 'crash S2: Down.'];
+  const wordsAt = (width: number, line: string): readonly string[] => {
+    const { shapes } = drawAlone(lastStillOf(...down, line), width, 400);
+    return ['notes:1', 'notes:2', 'legend'].map((name) => wordsOfPart(shapes, name));
+  };
+
+  test('has that word in its row', () =>
+    expect(wordsAt(1000, 'write x=9: Later.')).toEqual(['appends x=9', 'down', expect.not.stringContaining('down')]));
+
+  test('doesn’t have it above the next server’s name, and the legend explains its symbol instead', () =>
+    expect(wordsAt(340, 'write x=9: Later.')).toEqual(['appends x=9', '', expect.stringContaining('down')]));
+});
+
 describe('a mark appears only when the story needs it', () => {
   const repair = (log: string) => [
     'servers: 3',

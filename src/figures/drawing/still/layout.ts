@@ -5,11 +5,19 @@ import { type Coloring, coloringOf } from '../glyphs.ts';
 import { stack } from '../shapes.ts';
 import { type EntryStyle, TWO_LINE_HEIGHT } from './entry.ts';
 import { footerLines, REMARK_HEIGHT } from './footer.ts';
-import { divideHeight, HEADER_HEIGHT, MIN_PITCH, PANEL_CELL_HEIGHT } from './heights.ts';
-import type { LogColumn } from './log-columns.ts';
+import {
+  divideHeight,
+  HEADER_HEIGHT,
+  type HeightChoices,
+  MIN_PITCH,
+  PANEL_CELL_HEIGHT,
+  type RowHeights,
+  WIDE_WIDTH,
+} from './heights.ts';
+import { hasHiddenCommand, type LogColumn } from './log-columns.ts';
 import { placeNotes } from './note-placement.ts';
 import { NOTE_LINE_HEIGHT } from './notes.ts';
-import { divideWidth } from './widths.ts';
+import { divideWidth, type Widths } from './widths.ts';
 
 export interface StillRoom {
   readonly width: number;
@@ -88,10 +96,11 @@ export const rowY = (layout: StillLayout, id: ServerId): number =>
     ? layout.cellHeight / 2 + Math.min(4, layout.pitch - layout.cellHeight - NOTE_LINE_HEIGHT - 1)
     : layout.pitch / 2);
 
+const keepsRowsInPlace = (room: StillRoom): boolean => room.awaits === 'entry' || Boolean(room.reservedLineCount);
+
 export function layOutStills(stills: readonly Still[], room: StillRoom): StillLayout {
   const usual = withFooter(stills, room, true);
-  const keepsRowsInPlace = room.awaits === 'entry' || Boolean(room.reservedLineCount);
-  if (!usual.notes.isBelowRow || room.height === undefined || keepsRowsInPlace) return usual;
+  if (!usual.notes.isBelowRow || room.height === undefined || keepsRowsInPlace(room)) return usual;
   // Equal notes share a line of the footer, which may take less height than a line below each row.
   const other = withFooter(stills, room, false);
   const wantedHeight = room.keptScale?.cellHeight ?? TWO_LINE_HEIGHT;
@@ -140,7 +149,7 @@ function arrange(
   const heights = divideHeight(room, order.length, footerHeight, hidesLegend, hasLinesAtRows);
   const colors = coloringOf(room.colorTerms);
   const coloring: Coloring = terms === 'hidden' ? () => colors(1) : colors;
-  const widths = divideWidth(stills, room, allowsNotesBelow ? heights : { ...heights, below: null });
+  const widths = widthsWithCommands(stills, room, allowsNotesBelow ? heights : { ...heights, below: null });
   const areInFooter = widths.notes.height === 0 && (!allowsNotesBelow || room.keptScale !== undefined);
   const layout = {
     coloring,
@@ -152,6 +161,24 @@ function arrange(
     notes: { ...widths.notes, areInFooter },
   };
   return room.height === undefined ? withRowsAsHighAsNotes(layout, stills) : layout;
+}
+
+/** Lower entries have smaller servers beside them, which may leave a narrow still room for all of its commands. */
+function widthsWithCommands(stills: readonly Still[], room: StillRoom, choices: HeightChoices): Widths {
+  const usual = divideWidth(stills, room, choices);
+  const hidesCommand = ({ columnsOf }: Widths): boolean =>
+    stills.some((still) => hasHiddenCommand(still, columnsOf(still)));
+  const mayLower = room.width < WIDE_WIDTH && !room.keptScale && !keepsRowsInPlace(room);
+  if (!mayLower || usual.cellHeight <= PANEL_CELL_HEIGHT || !hidesCommand(usual)) return usual;
+  const lower = (heights: RowHeights): RowHeights => ({
+    ...heights,
+    cellHeight: Math.min(heights.cellHeight, PANEL_CELL_HEIGHT),
+  });
+  const low = divideWidth(stills, room, {
+    beside: lower(choices.beside),
+    below: choices.below && lower(choices.below),
+  });
+  return hidesCommand(low) ? usual : low;
 }
 
 function withRowsAsHighAsNotes(layout: StillLayout, stills: readonly Still[]): StillLayout {

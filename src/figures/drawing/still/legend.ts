@@ -182,7 +182,9 @@ export function legendItems(stills: readonly Still[], layout: StillLayout): read
     ...serverItem('candidate', 'candidate', 'up'),
     ...serverItem('pre-candidate', 'preCandidate', 'up'),
     // A note usually says that a server is down.
-    ...(rows.some((row) => row.state.status === 'down' && (hasNotesBeside ? row : withoutStatusWord(row)).notes.length === 0)
+    ...(rows.some(
+      (row) => row.state.status === 'down' && (hasNotesBeside ? row : withoutStatusWord(row)).notes.length === 0,
+    )
       ? serverItem('down', 'follower', 'down')
       : []),
   ];

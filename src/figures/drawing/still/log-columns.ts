@@ -161,5 +161,11 @@ export function fitColumns(
   return { columns: [...filled, ...spares], columnPitch };
 }
 
+export function hasHiddenCommand({ rows }: Still, columns: readonly LogColumn[]): boolean {
+  const hasCommandAt = (at: Index): boolean =>
+    rows.some(({ entries }) => entries.some(({ index, kind }) => index === at && kind !== 'housekeeping'));
+  return columns.some(({ hidesTexts, first }) => hidesTexts && hasCommandAt(first));
+}
+
 export const widthOfColumns = (columns: readonly LogColumn[]): number =>
   columns.length === 0 ? 0 : columns.at(-1)!.left + columns.at(-1)!.width + COLUMN_GAP;

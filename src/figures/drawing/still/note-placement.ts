@@ -2,14 +2,21 @@
 import { shortEntryRange } from '#narration/core/numbers.ts';
 import type { Index } from '#raft/core/ids.ts';
 import { calmNotesOf } from '../../still/calm.ts';
-import { essentialNote, linkNotes, note, partitionRemark, withoutStatusWord } from '../../still/notes.ts';
+import {
+  essentialNote,
+  linkNotes,
+  note,
+  notesWithTally,
+  partitionRemark,
+  withoutStatusWord,
+} from '../../still/notes.ts';
 import { hasAdjacentSides } from '../../still/sides.ts';
 import type { Note, NoteTone, Still, StillRow } from '../../still/types.ts';
 import { at, EMPTY_BLOCK } from '../shapes.ts';
 import { TEXT_SIZE } from '../text.ts';
 import { PANEL_CELL_HEIGHT } from './heights.ts';
 import type { StillLayout } from './layout.ts';
-import type { LogColumn } from './log-columns.ts';
+import { hasHiddenCommand, type LogColumn } from './log-columns.ts';
 import { type HangingLosses, hangLosses, isLossNote, placeLosses } from './losses.ts';
 import { fitNotes, type FittedNotes, NOTE_LINE_HEIGHT } from './notes.ts';
 
@@ -63,9 +70,7 @@ export function placeNotes(
   const { notes: room, order, cellHeight } = layout;
   const columns = layout.columnsOf(still);
   // If some entries have no room for their commands, a note names them by their indexes, which is its shortest form.
-  const hasCommandAt = (at: Index): boolean =>
-    still.rows.some(({ entries }) => entries.some(({ index, kind }) => index === at && kind !== 'housekeeping'));
-  const hidesCommands = columns.some(({ hidesTexts, first }) => hidesTexts && hasCommandAt(first));
+  const hidesCommands = hasHiddenCommand(still, columns);
   const withVisibleNames = (source: Note): Note =>
     hidesCommands && (source.topic === 'log' || (source.topic === 'commit' && source.tone === 'success'))
       ? { ...source, texts: source.texts.slice(-1) }
@@ -78,7 +83,9 @@ export function placeNotes(
   const rows = still.rows.map((row) => ({
     ...row,
     notes: [
-      ...calmNotesOf(room.isBelowRow ? withoutStatusWord(row) : row).map((each) => withoutPlacedEntries(withVisibleNames(each), row)),
+      ...calmNotesOf(room.isBelowRow ? withoutStatusWord(row) : row).map((each) =>
+        withoutPlacedEntries(withVisibleNames(each), row),
+      ),
       ...substituteNotes(still, row, layout, columns),
       ...linkNotes(still, row.id),
     ],
@@ -94,7 +101,7 @@ export function placeNotes(
     rows.map((row, i) =>
       room.height > 0
         ? fitNotes(row, { ...room, height: heightAt(i) - clearance }, layout, size)
-        : { block: EMPTY_BLOCK, omitted: row.notes, shortened: row.notes },
+        : { block: EMPTY_BLOCK, omitted: notesWithTally(row), shortened: row.notes },
     );
   const large =
     cellHeight > PANEL_CELL_HEIGHT && !room.isBelowRow && room.width > 150 ? fitAt(LARGE_TEXT_SIZE, 6) : null;

@@ -16,7 +16,7 @@ import {
 } from './log-columns.ts';
 import { GAP, measureTable, type TableMeasurements, widthOfNotes, widthWithGaps } from './measurements.ts';
 
-type Widths = Omit<StillLayout, 'coloring' | 'terms' | 'width' | 'order' | 'footerHeight'>;
+export type Widths = Omit<StillLayout, 'coloring' | 'terms' | 'width' | 'order' | 'footerHeight'>;
 
 export const LANE_WIDTHS = { narrow: 32, wide: 46, forClients: 14 };
 /** In less than `short`, "committed" would break inside the word. */
@@ -182,7 +182,7 @@ function logsRoomOf(
     const { columnPitch } = keptScale;
     return {
       most,
-      preferred: Math.min(most, Math.max(preferred, keptWidth)),
+      preferred: Math.min(most, Math.max(preferred, keptWidth + (isQuestion ? columnPitch : 0))),
       keptPitchOf: keptWidth > 0 && keptWidth <= most + 0.01 ? (column) => keptPitchOf(column, keptScale) : undefined,
       maxPitch: columnPitch,
       sparePitches: sparesUpTo(keptScale.lastColumns.length, columnPitch),

@@ -1,8 +1,14 @@
 /** Lays out the stills of a story's slides together, so that rows and columns stay in place from one to the next. */
-import { layoutOfStill, layOutStills, type StillLayout, type StillRoom, type StillScale } from '#figures/drawing/still/layout.ts';
+import {
+  layoutOfStill,
+  layOutStills,
+  type StillLayout,
+  type StillRoom,
+  type StillScale,
+} from '#figures/drawing/still/layout.ts';
 import { placeNotes } from '#figures/drawing/still/note-placement.ts';
 import { storyScale } from '#figures/drawing/still/story-scale.ts';
-import type { Still } from '#figures/still/types.ts';
+import type { Note, Still } from '#figures/still/types.ts';
 import type { Index } from '#raft/core/ids.ts';
 import type { Scene } from '#scene/types.ts';
 import type { SlideScene } from '../slide-context.ts';
@@ -47,10 +53,31 @@ export function sharedLayoutOf(
     return stills.length > 1 ? layOutStills(stills, room) : own;
   });
   const shared = { ...layout, coloring: own.coloring };
-  const kept = contentsOf(still, shared);
   const possible = contentsOf(still, own);
-  return kept.every((count, i) => count >= possible[i]!) ? shared : own;
+  const lost = contentsOf(still, shared).map((count, i) => count < possible[i]!);
+  if (!lost.includes(true)) return shared;
+  if (!room.keptScale) return own;
+  // The notes are the last of the contents. Those in the footer are not lost, so they are no reason to move the rows.
+  const saysAsMuch = shared.notes.areInFooter && lost.indexOf(true) === lost.length - 1;
+  return inRowsOf(shared, own, still) ?? (saysAsMuch ? shared : own);
 }
+
+/** Moves a slide's `own` layout to the rows of the others, if that leaves room for the same notes. */
+function inRowsOf(shared: StillLayout, own: StillLayout, still: Still): StillLayout | null {
+  const { pitch, footerHeight, legendHeight, order, cellHeight } = shared;
+  const losesLegend = legendHeight === 0 && own.legendHeight > 0;
+  const fits = own.footerHeight <= footerHeight && own.cellHeight === cellHeight && !losesLegend;
+  if (!fits || (own.notes.isBelowRow && !shared.notes.isBelowRow)) return null;
+  const notes = {
+    ...own.notes,
+    height: Math.min(own.notes.height, pitch - (own.notes.isBelowRow ? cellHeight + 2 : 1)),
+  };
+  const moved = { ...own, pitch, footerHeight, legendHeight, order, notes };
+  return omittedNotesOf(still, moved).length <= omittedNotesOf(still, own).length ? moved : null;
+}
+
+const omittedNotesOf = (still: Still, layout: StillLayout): readonly Note[] =>
+  placeNotes(still, layoutOfStill(layout, still)).rows.flatMap((row) => row.omitted);
 
 const placeOfLogs = ({ focus: { views, argument } }: Scene): string =>
   `${views.indexOf('logs')} of ${views.length} ${argument !== undefined}`;
@@ -67,7 +94,7 @@ function contentsOf(still: Still, common: StillLayout): readonly number[] {
     still.rows.some(({ entries }) =>
       entries.some((entry) => entry.index === index && entry.kind !== 'housekeeping' && entry.texts.length > 0),
     );
-  const omitted = placeNotes(still, layout).rows.flatMap((row) => row.omitted);
+  const omitted = omittedNotesOf(still, common);
   return [
     columns.length,
     columns.filter(({ first, hidesTexts }) => !hidesTexts && hasCommand(first)).length,

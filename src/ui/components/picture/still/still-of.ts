@@ -71,7 +71,11 @@ export function stillOf(scene: Scene, options: StillOptions): Still {
     rows: servers.map((server) => rowOf(scene, server, recap, ids, options)),
     clients: clientRows(scene, hidesAnswerSpoilers),
     indexes: indexesOf(scene),
-    fields: columnFields(scene).map((id) => ({ id, title: fieldTitle(scene, id), shortTitle: SERVER_FIELDS[id].title })),
+    fields: columnFields(scene).map((id) => ({
+      id,
+      title: fieldTitle(scene, id),
+      shortTitle: SERVER_FIELDS[id].title,
+    })),
     arcs:
       focus.messages?.length && (messages.length > 0 || scene.needsLongLinks)
         ? messages.map(toArc)
