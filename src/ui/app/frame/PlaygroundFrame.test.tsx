@@ -87,7 +87,9 @@ describe('on a phone', () => {
 
   test('on a tall one, the open panel leaves the view in which something was selected', async () => {
     await openClusterIn(390, 844);
-    for (let count = 0; count < 6; count++) await press('Shift+ArrowRight');
+    await press('Space');
+    await waitUntil(() => within(queryLogs()!).getAllByRole('gridcell', { name: /no-op/ }));
+    await press('Space');
     const logs = queryLogs()!;
     expect(queryCluster()).toBeVisible();
     await user.click(within(logs).getAllByRole('gridcell', { name: /no-op/ })[0]!);
@@ -102,7 +104,7 @@ describe('on a phone', () => {
   test('a link opens the panel if it names a tab, or if its run has notes', async () => {
     await openClusterIn(390, 664);
     const { hash } = window.location;
-    await user.click(tab('Safety'));
+    await user.click(tab(/^Safety/));
     await waitUntil(() => expect(window.location.hash).not.toBe(hash));
     for (const [link, size] of [
       [window.location.hash, /^The panel is half open/],
