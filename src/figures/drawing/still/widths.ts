@@ -62,15 +62,16 @@ export function divideWidth(stills: readonly Still[], room: StillRoom, choices: 
   const laneWidth = laneWidthOf(stills, room, usual.tableWidth);
   const fullNotesWidth = widthOfNotes(stills);
   const usualRoom = width - laneWidth - usual.serverWidth;
-  const keptWidth = keptLogsWidth(usual, room, usualRoom);
+  const usualKeptWidth = keptLogsWidth(usual, room, usualRoom);
   const notesBeside = widthsOfNotesBeside(
     fullNotesWidth,
-    usualRoom - (keptWidth || wantedLogsWidth(usual, room, usualRoom, choices)) - widthOfFields(fullest) - GAP,
+    usualRoom - (usualKeptWidth || wantedLogsWidth(usual, room, usualRoom, choices)) - widthOfFields(fullest) - GAP,
     room,
     choices.beside.pitch,
   );
   const hasFieldsInNotes =
-    width < WIDE_WIDTH && fitFields(usual.fields, usualRoom, usual.logsWidth, keptWidth).length < usual.fields.length;
+    width < WIDE_WIDTH &&
+    fitFields(usual.fields, usualRoom, usual.logsWidth, usualKeptWidth).length < usual.fields.length;
   const isBelowRow = notesBeside === null && choices.below !== null && (hasFieldsInNotes || hasNotesForBelow(stills));
   const heights = isBelowRow ? choices.below! : choices.beside;
   const { pitch, cellHeight } = heights;
@@ -78,6 +79,8 @@ export function divideWidth(stills: readonly Still[], room: StillRoom, choices: 
   const { roleWidth, logsWidth } = table;
 
   const logsLeft = laneWidth + table.serverWidth;
+  // Low entries have their term and their command on one line, which is wider.
+  const keptWidth = keptLogsWidth(table, room, width - logsLeft);
   const { least = 0, preferred = 0 } = notesBeside ?? {};
   const fieldWidths = fitFields(table.fields, width - logsLeft - least, logsWidth, keptWidth);
   const freeWidth = width - logsLeft - widthWithGaps(fieldWidths);

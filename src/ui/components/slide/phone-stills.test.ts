@@ -48,6 +48,11 @@ const entrySizesIn = ({ drawn }: SceneDrawing): readonly string[] =>
     return box ? `${Math.round(box.right - box.left)} × ${Math.round(box.bottom - box.top)}` : [];
   });
 
+const illegibleTextsOf = (drawings: readonly SceneDrawing[], { width, height }: PictureSize): readonly string[] =>
+  drawings.flatMap(({ drawn, margin }) =>
+    illegibleTextsIn({ ...drawn, width: width / STILL_SCALE - margin.x, height: height / STILL_SCALE - margin.y }),
+  );
+
 describe('a story on a phone', { tags: ['slow'] }, () => {
   test.each(['figure-8', 'figure-8-own-term', 'log-replication', 'leader-crash-entry-lost', 'commit-index-falls'])(
     '%s has legible entries of one size',
@@ -56,11 +61,17 @@ describe('a story on a phone', { tags: ['slow'] }, () => {
       for (const size of SIZES) {
         const drawings = draw(size);
         expect([...new Set(drawings.flatMap(entrySizesIn))], JSON.stringify(size)).toHaveLength(1);
-        for (const { drawn, margin } of drawings) {
-          const room = { width: size.width / STILL_SCALE - margin.x, height: size.height / STILL_SCALE - margin.y };
-          expect(illegibleTextsIn({ ...drawn, ...room })).toEqual([]);
-        }
+        expect(illegibleTextsOf(drawings, size)).toEqual([]);
       }
+    },
+  );
+
+  test.each(['read-through-log', 'figure-11-crash-after'])(
+    '%s stays inside a picture that is too low for that size',
+    async (scenario) => {
+      const draw = await loadStory({ scenario });
+      for (const size of [SIZES[1]!, { width: 650, height: 440 }])
+        expect(illegibleTextsOf(draw(size), size)).toEqual([]);
     },
   );
 

@@ -92,7 +92,8 @@ test('a long log shows its end, unless an earlier index has to stay visible, and
 
 test.each([
   [1280, []],
-  [540, ['nextIndex']],
+  [540, []],
+  [480, ['nextIndex']],
 ])('at a width of %i, only a field without a column has a pointer: %j', (width, expected) => {
   const fields = ['matchIndex', 'nextIndex'] as const;
   const { drawn } = draw(sceneOf(STORED, { fields }), width);
