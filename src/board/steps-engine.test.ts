@@ -76,6 +76,22 @@ describe('a board of steps', () => {
     expect(game.check(['write-1', 'replicate-1', 'write-1'])).toEqual({ isSolved: true, moveCount: 2 });
   });
 
+  test('offers to add only the servers that its goal can use', () => {
+    const reasonAfterOneServer = (goal: TaskGoal, ...others: Parameters<typeof actionsNamed>) => {
+      const game = gameAfter(withLeader, goal, actionsNamed('addServer', ...others));
+      const [first, second] = [[], ['addServer-1']].map((moves) =>
+        game.play(moves).options.find(({ id }) => id === 'addServer-1')!,
+      );
+      expect(first!.disabledReason).toBeUndefined();
+      return second!.disabledReason;
+    };
+    const four = { members: 'S1 S2 S3 S4' };
+    expect(reasonAfterOneServer(four)).toBe('The goal needs no server after S4.');
+    expect(reasonAfterOneServer({ members: 'S1 S2 S3 S4 S5' })).toBeUndefined();
+    expect(reasonAfterOneServer(four, 'removeServer')).toBeUndefined();
+    expect(reasonAfterOneServer({ ...four, learners: ['S5'] })).toBeUndefined();
+  });
+
   test('needs every kind of expectation in its goal', () => {
     const game = gameAfter(withLeader, { leader: 'S2', committed: '1' }, actionsNamed('write', 'replicate', 'elect'));
     const attempts = ['elect-2', 'write-1 replicate-1', 'write-1 replicate-1 elect-2'];

@@ -14,6 +14,7 @@ import type { BoardEngine, BoardPosition, BoardSetup, MoveId, MoveOption, StepsB
 import { meetsGoal } from './steps-goal.ts';
 import type { Search } from './search.ts';
 import { expandMove, listMoves, type StepsMove } from './steps-moves.ts';
+import { isSurplusServer } from './surplus-servers.ts';
 
 const MOVES_AT_FULL_EFFORT = 2500;
 
@@ -59,6 +60,9 @@ function createStepsEngine({ actions, goal }: StepsBoard, start: History): Board
   const optionsIn = (world: World): readonly MoveOption[] =>
     listMoves(actions, world).flatMap((move) => {
       const expansion = expandMove(world, move);
+      // `follow` still accepts this move, because stored solutions can contain it.
+      if (expansion.ok && move.step.name === 'addServer' && isSurplusServer({ goal, actions }, world.nodes.length + 1))
+        return { ...move.option, disabledReason: `The goal needs no server after S${world.nodes.length}.` };
       if (expansion.ok) return move.option;
       return move.explainsFailure ? { ...move.option, disabledReason: expansion.problem } : [];
     });
