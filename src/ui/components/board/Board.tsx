@@ -79,7 +79,7 @@ export function Board(props: Props): ReactNode {
     if (isSolved && document.hasFocus())
       root.current!.querySelector<HTMLElement>('#play')?.focus({ preventScroll: true });
   }, [isSolved]);
-  const limits = isSolved ? [] : limitsOf(board, moves);
+  const limits = isSolved || isLost(state) ? '' : limitsOf(board, moves);
   const rulesOff = look === 'broken' ? '' : disabledRulesSummary(view?.legs.at(-1)!.scene.disabledRules ?? []);
   const announcement = replay
     ? replayAnnouncement(state, board)
@@ -118,12 +118,14 @@ export function Board(props: Props): ReactNode {
         back={back}
         next={awaitsReplay ? replayNext : { ...(isSolved ? done : skip), run: onLeave, isQuiet: !isSolved }}
       >
-        <p
-          className={styles.subtitle}
-          data-is-past={look !== 'broken' && (moves.length > 0 || note !== null) ? '' : undefined}
-        >
-          <SubscriptText text={subtitle} />
-        </p>
+        {subtitle !== '' && (
+          <p
+            className={styles.subtitle}
+            data-is-past={look !== 'broken' && (moves.length > 0 || note !== null) ? '' : undefined}
+          >
+            <SubscriptText text={subtitle} />
+          </p>
+        )}
         {task.listedGoal && !isSolved && (
           <ul className={styles.conditions}>
             {task.listedGoal.items.map((item) => (
@@ -132,7 +134,7 @@ export function Board(props: Props): ReactNode {
           </ul>
         )}
         <div className={styles.status}>
-          {(rulesOff !== '' || limits.length > 0) && (
+          {(rulesOff !== '' || limits !== '') && (
             <p className={styles.limits}>
               {rulesOff !== '' && (
                 <b className={styles.ruleOff}>
@@ -140,7 +142,7 @@ export function Board(props: Props): ReactNode {
                   {rulesOff}
                 </b>
               )}{' '}
-              {limits.join(' · ')}
+              {limits}
             </p>
           )}
           {progress && !replay && <GoalMeter {...progress} />}
@@ -179,15 +181,15 @@ interface Heading {
 
 function headingOf(state: BoardState, task: TaskText, introduction: string): Heading {
   // Several conditions are unreadable as one sentence.
-  const instruction = task.listedGoal ? '' : proseToPlainText(task.instruction);
   const open = task.listedGoal ?? { instruction: task.instruction, introduction };
   const title = `${boardText.goal}: ${proseToPlainText(open.instruction)}`;
   if (!isGoalShown(state)) return { title, subtitle: proseToPlainText(open.introduction), look: 'open' };
   const { violation } = state.view!;
   if (violation) return { title: boardText.broke(violation.property), subtitle: violation.text, look: 'broken' };
+  // The instruction isn't repeated, because it would read as the next thing to do.
   return task.impossibleGoals
-    ? { title: boardText.stopped, subtitle: instruction, look: 'stopped' }
-    : { title: boardText.solved, subtitle: instruction, look: 'solved' };
+    ? { title: boardText.stopped, subtitle: '', look: 'stopped' }
+    : { title: boardText.solved, subtitle: '', look: 'solved' };
 }
 
 function Message({ message }: { readonly message: BoardMessage | null }): ReactNode {

@@ -3,10 +3,15 @@ import { levelBoards } from '#content/testing/boards.ts';
 import { limitsOf } from './text.ts';
 
 test.each([
-  ['comparesLength', '', 'Up to term 3, 2 writes left, 12 moves left'],
-  ['comparesLength', 'timeout-1 deliver-1-2 write-1', 'Up to term 3, 1 write left, 9 moves left'],
-  ['forgetsVote', 'restart-2', 'Up to term 1, 0 restarts left, 6 moves left'],
-])('the level %s lists its limits after “%s”', (rule, moves, limits) => {
+  ['comparesLength', '', 'Terms can’t go above 3. You can send 2 writes and make 12 moves.'],
+  [
+    'comparesLength',
+    'timeout-1 deliver-1-2 write-1',
+    'Terms can’t go above 3. You can still send 1 write and make 9 moves.',
+  ],
+  ['forgetsVote', '', 'Terms can’t go above 1. You can restart a server once and make 7 moves.'],
+  ['forgetsVote', 'restart-2', 'Terms can’t go above 1. You can still make 6 moves. You can’t restart a server again.'],
+])('the level %s states its limits after “%s”', (rule, moves, limits) => {
   const { board } = new Map(levelBoards()).get(`break-it/${rule}`)!;
-  expect(limitsOf(board, moves.split(' ').filter(Boolean)).join(', ')).toBe(limits);
+  expect(limitsOf(board, moves.split(' ').filter(Boolean))).toBe(limits);
 });

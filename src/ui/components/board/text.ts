@@ -2,7 +2,7 @@ import { remedyOf } from '#board/remedy.ts';
 import type { Board, MoveId, MoveTarget } from '#board/types.ts';
 import type { TaskText } from '#content/lessons/types.ts';
 import { proseToPlainText } from '#formats/prose.ts';
-import { pluralize } from '#narration/index.ts';
+import { formatList, pluralize } from '#narration/index.ts';
 import type { BoardView } from '#workers/simulation/board/types.ts';
 import { type BoardState, canMove, isAnimating } from '#ui/store/board/session.ts';
 import { catalog } from '#ui/store/catalog.ts';
@@ -29,16 +29,38 @@ export const boardText = {
   goBack: (count: number) => `Undo ${pluralize(count, 'move', 'moves')}`,
 } as const;
 
-/** Lists every limit that the student can run into, with what is left of it. */
-export function limitsOf(board: Board, moves: readonly MoveId[]): readonly string[] {
-  if (board.kind === 'steps') return [];
-  const left = (limit: number | undefined, noun: string, prefix = `${noun}-`): readonly string[] =>
-    limit ? [`${pluralize(limit - moves.filter((id) => id.startsWith(prefix)).length, noun, `${noun}s`)} left`] : [];
-  const movesLeft = left(board.maxMoves, 'move', '');
-  if (board.kind === 'running') return movesLeft;
-  const { term, writes, crashes } = board.bounds;
-  const termLimit = board.actions.includes('timeout') ? [`Up to term ${term}`] : [];
-  return [...termLimit, ...left(writes, 'write'), ...left(crashes, 'restart'), ...movesLeft];
+/** Each limit on a kind of move, worded as what the student can do a number of times, and can't do again. */
+const LIMITED_MOVES = [
+  {
+    prefix: 'write-',
+    some: (count: number) => `send ${pluralize(count, 'write', 'writes')}`,
+    another: 'send another write',
+  },
+  {
+    prefix: 'restart-',
+    some: (count: number) => `restart a server ${count === 1 ? 'once' : `${count} times`}`,
+    another: 'restart a server again',
+  },
+  { prefix: '', some: (count: number) => `make ${pluralize(count, 'move', 'moves')}`, another: 'make another move' },
+] as const;
+
+/** States every limit that the student can run into, with what is left of it. */
+export function limitsOf(board: Board, moves: readonly MoveId[]): string {
+  if (board.kind === 'steps') return '';
+  const bounds = board.kind === 'stepwise' ? board.bounds : undefined;
+  const limits = [bounds?.writes, bounds?.crashes, board.maxMoves].flatMap((limit, i) => {
+    const { prefix, some, another } = LIMITED_MOVES[i]!;
+    return limit ? { some, another, left: limit - moves.filter((id) => id.startsWith(prefix)).length } : [];
+  });
+  const possible = limits.filter(({ left }) => left > 0).map(({ some, left }) => some(left));
+  const usedUp = limits.filter(({ left }) => left === 0).map(({ another }) => another);
+  return [
+    board.kind === 'stepwise' && board.actions.includes('timeout') && `Terms can’t go above ${board.bounds.term}.`,
+    possible.length > 0 && `You can ${moves.length > 0 ? 'still ' : ''}${formatList(possible, 'and')}.`,
+    usedUp.length > 0 && `You can’t ${formatList(usedUp, 'or')}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 /** The words for the rule or the mechanism that a solution is replayed with. */
