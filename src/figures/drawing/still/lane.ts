@@ -16,6 +16,7 @@ interface Route {
 }
 
 const HEAD_LENGTH = 6.5;
+const BUTTON_SIZE = 20;
 /** More cut links would be a tangle, so only the notes name them. */
 const MAX_DRAWN_CUTS = 4;
 
@@ -207,15 +208,21 @@ export function laneParts(still: Still, lane: Lane): readonly StillPart[] {
       .map((link) =>
         part(`cut:${link.from}:${link.to}`, cutShapes(routeOf(link), !hasCut(network, link.to, link.from))),
       ),
-    ...arcs.map((arc, i): StillPart => ({
-      ...part(
-        arc.message === undefined ? `arc:${i}` : `message:${arc.message}`,
-        arcShapes(arc, routeOf(arc), stopOf(arc, lane, lineCrossedBy(arc))),
-      ),
-      ...(arc.message !== undefined && {
-        selects: { target: { kind: 'message', message: arc.message }, box: boxOf(arc) },
-      }),
-    })),
+    ...arcs.map((arc, i): StillPart => {
+      const route = routeOf(arc);
+      const stop = stopOf(arc, lane, lineCrossedBy(arc));
+      const shapes = arcShapes(arc, route, stop);
+      if (arc.message === undefined) return part(`arc:${i}`, shapes);
+      const [stopX, stopY] = route.pointAt(stop);
+      const buttonBox = boxAt(stopX - BUTTON_SIZE / 2, stopY - BUTTON_SIZE / 2, {
+        width: BUTTON_SIZE,
+        height: BUTTON_SIZE,
+      });
+      return {
+        ...part(`message:${arc.message}`, shapes),
+        selects: { target: { kind: 'message', message: arc.message }, box: boxOf(arc), buttonBox },
+      };
+    }),
   ];
 }
 

@@ -12,8 +12,13 @@ export type StillTarget =
 export interface StillPart extends GroupShape {
   /** Says what the part shows, such as `entry:3:2`. It is unique in a still, and the same in the next one. */
   readonly name: string;
-  /** What the part stands for, and the area that selects it. */
-  readonly selects?: { readonly target: StillTarget; readonly box: Box; readonly touchBox?: Box };
+  /** What the part stands for, and the area that selects it. A task draws `buttonBox` as a round button. */
+  readonly selects?: {
+    readonly target: StillTarget;
+    readonly box: Box;
+    readonly touchBox?: Box;
+    readonly buttonBox?: Box;
+  };
   /** For screen readers. */
   readonly label?: string | undefined;
 }

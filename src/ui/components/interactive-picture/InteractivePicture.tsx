@@ -161,8 +161,11 @@ export function InteractivePicture({
 }
 
 /** A view is drawn larger than its minimum only if it then still has this size, in its own units. */
-const COMFORTABLE_SIZES: Partial<Record<FocusView, readonly [number, number]>> = { cluster: [900, 680] };
-const DEFAULT_COMFORTABLE_SIZE = [600, 480] as const;
+function comfortableSizeOf(name: FocusView, { isStepByStep }: Scene): readonly [number, number] {
+  if (name !== 'cluster') return [600, 480];
+  // Step by step has more messages and labels than a task.
+  return [isStepByStep ? 900 : 650, 680];
+}
 
 const VIEW_LABELS: Partial<Record<FocusView, string>> = { cluster: 'Cluster', logs: 'Logs' };
 
@@ -181,7 +184,7 @@ export interface LogsViewProps extends FittedViewProps {
 export const FittedView = memo(function FittedView({ scene, name, minScale }: FittedViewProps): ReactNode {
   const element = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(element, { width: 0, height: 0 });
-  const [minWidth, minHeight] = COMFORTABLE_SIZES[name] ?? DEFAULT_COMFORTABLE_SIZE;
+  const [minWidth, minHeight] = comfortableSizeOf(name, scene);
   const scale = Math.max(minScale, Math.min(1, width / minWidth, height / minHeight));
   const viewScene = useMemo((): Scene => {
     const part = sceneForView(scene, name);

@@ -2,8 +2,8 @@ import type { CSSProperties, ReactNode } from 'react';
 import { colorTermOfMessage } from '#design/term-colors.ts';
 import type { SceneMessage } from '#scene/messages.ts';
 import type { Scene } from '#scene/types.ts';
-import { MARK_SIZE } from '../geometry/cluster/marks.ts';
-import { pointOnRoute, routePath, routePathOutside, routeUpTo } from '../geometry/cluster/routes.ts';
+import { MARK_SIZE, MARK_TEXT_INSET } from '../geometry/cluster/marks.ts';
+import { pointOnRoute, routePathOutside, routeUpTo } from '../geometry/cluster/routes.ts';
 import { lineHeightOf, lineWidth, MIN_TEXT_SIZE } from '../geometry/text.ts';
 import { type Box, boxAround, boxCenter, insetBox, type Point } from '#ui/geometry/plane.ts';
 import { entryCountText, MessageShape } from '#ui/kit/glyphs/index.ts';
@@ -25,7 +25,9 @@ interface Props {
 
 /** The routes of an interactive picture's messages: a line up to each mark, and dots for the rest. They go below all marks. */
 export function BoardRoutes({ scene, drawing: { messages, labels } }: Props): ReactNode {
-  const labelBoxes = labels.map(({ box }) => box);
+  const textBoxes = [...labels, ...messages.flatMap(({ mark }) => (mark?.lines.length ? mark : []))].map(
+    ({ box }) => box,
+  );
   return messages.map(({ message, route, traveledFraction }) => {
     if (!message.onBoard || route.length === 0) return null;
     const traveled = routeUpTo(route, traveledFraction);
@@ -33,10 +35,10 @@ export function BoardRoutes({ scene, drawing: { messages, labels } }: Props): Re
     return (
       <TermColor key={message.id} term={colorTermOfMessage(message.kind, message.term)}>
         <g className={TONE_CLASSES[toneOfMessage(message)]} opacity={opacityOf(message, scene)} pointerEvents="none">
-          <path className={styles.route} d={routePath(traveled)} {...strokeOf(line, 2.5)} />
+          <path className={styles.route} d={routePathOutside(traveled, textBoxes)} {...strokeOf(line, 2.5)} />
           <path
             className={styles.route}
-            d={routePathOutside(route.slice(traveled.length - 1), labelBoxes)}
+            d={routePathOutside(route.slice(traveled.length - 1), textBoxes)}
             {...strokeOf('dotted', 3)}
           />
         </g>
@@ -116,36 +118,46 @@ function MessageIcon({ message, route, at }: Pick<DrawnMessage, 'message' | 'rou
 
 /** This makes a mark's button 44 by 44 px at a picture's smallest scale. */
 const TOUCH_MARGIN = 15;
+const TOUCH_SIZE = MARK_SIZE + 2 * TOUCH_MARGIN;
+/** A round button is a little larger than the square in which its glyph is placed. */
+const ROUND_BUTTON_MARGIN = 3;
 
 function RestingMessage(props: DrawnMessage & { readonly mark: MessageMark; readonly scene: Scene }): ReactNode {
   const { message, route, mark, scene } = props;
-  const { box, lines } = mark;
-  const at = { x: box.left + MARK_SIZE / 2, y: boxCenter(box).y };
+  const { lines } = mark;
+  const box = lines.length > 0 ? mark.box : insetBox(mark.box, -ROUND_BUTTON_MARGIN);
+  const center = boxCenter(box);
+  const at = lines.length > 0 ? { x: box.left + MARK_TEXT_INSET / 2, y: center.y } : center;
+  const [width, height] = [box.right - box.left, box.bottom - box.top];
+  const cornerRadius = Math.min(height, MARK_TEXT_INSET) / 2;
   const isNext = message.id === scene.nextMessage;
-  const ring = isNext ? styles.nextRing : message.onBoard === 'delayed' ? styles.delayedRing : undefined;
+  const outline = isNext ? styles.nextRing : message.onBoard === 'delayed' ? styles.delayedRing : undefined;
   return (
     <Target
       target={{ kind: 'message', message: message.id }}
       label={describeMessage(message)}
       description={isNext ? 'Next delivers this message.' : undefined}
       visibleText={[entryCountText(message.kind, message.entryCount), ...lines].join(' ').trim()}
-      box={insetBox(box, -7)}
-      touchBox={insetBox(box, -TOUCH_MARGIN)}
-      cornerRadius={MARK_SIZE / 2 + 7}
+      box={box}
+      touchBox={boxAround(center, { width: Math.max(width, TOUCH_SIZE), height: Math.max(height, TOUCH_SIZE) })}
+      cornerRadius={cornerRadius}
+      isRaised
     >
-      {ring && <circle className={ring} cx={at.x} cy={at.y} r={MARK_SIZE / 2 + 4} />}
+      {outline && <rect className={outline} {...rectOf(insetBox(box, -3))} rx={cornerRadius + 3} />}
       <g opacity={opacityOf(message, scene)}>
         <MessageIcon message={message} route={route} at={at} />
       </g>
       {/* The spaces aren't drawn. They separate the lines for voice control. */}
-      {lines.length > 0 && (
+      {lines.map((line, i) => (
         <PictureText
-          x={box.left + MARK_SIZE + 4}
-          y={at.y}
-          text={lines.map((line) => ` ${line}`)}
+          key={i}
+          x={box.left + MARK_TEXT_INSET}
+          y={center.y + (i - (lines.length - 1) / 2) * lineHeightOf(MIN_TEXT_SIZE)}
+          text={` ${line}`}
           size={MIN_TEXT_SIZE}
+          isBold={i === 0}
         />
-      )}
+      ))}
     </Target>
   );
 }

@@ -1,12 +1,17 @@
 /** Computes what the cluster picture draws for a scene. */
-import { cross, groups } from 'd3';
+import { cross, groups, least, sum } from 'd3';
 import { colorTermOfMessage } from '#design/term-colors.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import type { SceneMessage } from '#scene/messages.ts';
 import type { Scene } from '#scene/types.ts';
 import type { PartitionBand } from '#ui/geometry/partition.ts';
 import { withSidesTogether } from '../geometry/cluster/bands.ts';
-import { type ClusterLabelRequest, placeClusterLabels, type PlacedClusterLabel } from '../geometry/cluster/labels.ts';
+import {
+  type ClusterLabelRequest,
+  placeClusterLabels,
+  type PlacedClusterLabel,
+  requiredLines,
+} from '../geometry/cluster/labels.ts';
 import {
   clientPosition,
   type ClusterLayout,
@@ -17,7 +22,15 @@ import {
 } from '../geometry/cluster/layout.ts';
 import { MARK_SIZE } from '../geometry/cluster/marks.ts';
 import { pointOnRoute, pointsAlong, type Route, routeUpTo } from '../geometry/cluster/routes.ts';
-import { boxAround, boxCenter, distanceToBox, type Point, pointBetween } from '#ui/geometry/plane.ts';
+import {
+  type Box,
+  boxAround,
+  boxCenter,
+  distanceToBox,
+  insetBox,
+  type Point,
+  pointBetween,
+} from '#ui/geometry/plane.ts';
 import { endedMessageLabel } from '../../text/message-labels.ts';
 import { isServerInFocus } from '../parts/focus.ts';
 import { endpointNames, MESSAGE_STATUS_LABELS, messageLines, messageName } from '../parts/message-text.ts';
@@ -68,6 +81,7 @@ const MIN_INTERACTIVE_WIDTH_FOR_ALL_LABELS = 760;
 const MAX_RESTING_PER_LINK = 3;
 /** The room below an interactive picture's grid for the notes about the network. */
 const NOTES_HEIGHT = 120;
+const LABEL_CLEARANCE = 4;
 
 interface DrawingOptions {
   /** The servers are on round buttons, which their labels stay clear of. */
@@ -78,10 +92,29 @@ interface DrawingOptions {
   readonly earlierMarks?: MarkPositions;
 }
 
-export function drawCluster(
+export function drawCluster(props: PictureViewProps, options: DrawingOptions = {}): ClusterDrawing {
+  // Step by step has many more messages, and names only the one that Next delivers.
+  if (!options.canScroll || props.scene.isStepByStep) return attemptDrawing(props, options, null).drawing;
+  const named = attemptDrawing(props, options, []);
+  if (named.omittedCount === 0) return named.drawing;
+  // A message's name gives way to a server's label, such as its votes.
+  const unnamed = attemptDrawing(props, options, null);
+  const partlyNamed = attemptDrawing(props, options, unnamed.serverLabelBoxes);
+  return least([named, partlyNamed, unnamed], ({ omittedCount }) => omittedCount)!.drawing;
+}
+
+interface DrawingAttempt {
+  readonly drawing: ClusterDrawing;
+  readonly serverLabelBoxes: readonly Box[];
+  /** Counts the required lines of the servers' labels that didn't fit. */
+  readonly omittedCount: number;
+}
+
+function attemptDrawing(
   { scene, width, height, hidesAnswerSpoilers, spareWidth = 0 }: PictureViewProps,
-  { isRaised = false, canScroll = false, earlierMarks }: DrawingOptions = {},
-): ClusterDrawing {
+  { isRaised = false, canScroll = false, earlierMarks }: DrawingOptions,
+  boxesClearOfNames: Surroundings['boxesClearOfNames'],
+): DrawingAttempt {
   const clientIds = [
     ...new Set([...(scene.focus.clients ?? []), ...scene.messages.flatMap(({ client }) => client ?? [])]),
   ];
@@ -107,6 +140,7 @@ export function drawCluster(
     partitionBands,
     frame,
     maxRestingPerLink: !canScroll ? Infinity : layout.shape === 'grid' ? 0 : MAX_RESTING_PER_LINK,
+    boxesClearOfNames,
   };
   const { messages, linkFaults, markPositions } = routeLines(scene.messages, faults, surroundings, earlierMarks);
   const symbols = [
@@ -166,7 +200,7 @@ export function drawCluster(
     ...clientRequests,
     ...serverRequests.filter(hasDetails),
     ...groups(
-      messages.filter(({ message }) => needsLabel(message, scene)),
+      messages.filter(({ message, mark }) => !mark?.lines.length && needsLabel(message, scene)),
       ({ message }) => labelKey(message),
     ).flatMap(([, group]) => (isNamedOnDemand(group) ? [] : messageRequest(group, scene))),
     ...messages
@@ -182,7 +216,7 @@ export function drawCluster(
   const otherLines = [...partitionBands, ...links.filter(({ isEmphasized }) => isEmphasized)].map(({ a, b }) =>
     pointsAlong(a, b),
   );
-  const labels = placeClusterLabels(requests, {
+  const placed = placeClusterLabels(requests, {
     frame,
     symbols,
     marks,
@@ -192,7 +226,9 @@ export function drawCluster(
       ...messages.filter(({ message, mark }) => message.status === 'inFlight' && !mark).map(glyphOutline),
     ],
     textSize: layout.textSize,
-  }).flatMap((label, i) => (label === null ? [] : { ...label, term: requests[i]!.term ?? 0 }));
+  });
+  const serverLabels = serverRequests.map((request) => placed[requests.indexOf(request)]);
+  const labels = placed.flatMap((label, i) => (label === null ? [] : { ...label, term: requests[i]!.term ?? 0 }));
   const loose = placeLooseButtons(scene.waitingClients ?? [], strays, layout, scene.network.sides, {
     symbols: [...symbols, ...marks, ...labels.map(({ box }) => box)],
     lines: [
@@ -202,7 +238,7 @@ export function drawCluster(
     ],
     idleLinks: links.map(({ a, b }) => pointsAlong(a, b)),
   });
-  return {
+  const drawing = {
     layout,
     surroundings,
     homePositions: homeLayout.positions,
@@ -215,6 +251,11 @@ export function drawCluster(
     linkFaults,
     labels: [...labels, ...loose.hints.map((hint) => ({ ...hint, term: 0 }))],
     height: loose.bottom,
+  };
+  return {
+    drawing,
+    serverLabelBoxes: serverLabels.flatMap((label) => (label ? insetBox(label.box, -LABEL_CLEARANCE) : [])),
+    omittedCount: sum(serverRequests, (request, i) => serverLabels[i]?.omittedCount ?? requiredLines(request).length),
   };
 }
 

@@ -16,8 +16,10 @@ import { isFromOlderTerm, type MarkPositions } from './routing.ts';
 const SIZES = { phone: { width: 650, height: 440 }, laptop: { width: 950, height: 770 } };
 type Size = keyof typeof SIZES;
 
-const sceneAfter = (servers: number, steps: readonly StepInput[]): Scene =>
-  buildStepView(shownHistory(playSteps(manualRun(servers, { noop: false }), steps)), Infinity).scenes.at(-1)!;
+const sceneAfter = (servers: number, steps: readonly StepInput[]): Scene => ({
+  ...buildStepView(shownHistory(playSteps(manualRun(servers, { noop: false }), steps)), Infinity).scenes.at(-1)!,
+  isStepByStep: true,
+});
 
 const draw = (scene: Scene, size: Size, earlierMarks: MarkPositions = new Map()): ClusterDrawing =>
   drawCluster({ scene, ...SIZES[size], hidesAnswerSpoilers: false }, { isRaised: true, canScroll: true, earlierMarks });

@@ -6,12 +6,12 @@ import { sideTestFor } from '../geometry/cluster/bands.ts';
 import { findFreePlaces } from '../geometry/cluster/free-places.ts';
 import type { LabelLine, PlacedClusterLabel } from '../geometry/cluster/labels.ts';
 import type { ClusterLayout } from '../geometry/cluster/layout.ts';
-import { MARK_SIZE } from '../geometry/cluster/marks.ts';
+import { sizeOfMarkWith } from '../geometry/cluster/marks.ts';
 import type { Route } from '../geometry/cluster/routes.ts';
 import type { PictureSize } from '#ui/geometry/picture-size.ts';
 import { lineHeightOf, lineWidth, MIN_TEXT_SIZE, wrapText } from '../geometry/text.ts';
 import { type Box, boxCenter, boxesOverlap, insetBox, isInBox } from '#ui/geometry/plane.ts';
-import { endpointNames, messageName } from '../parts/message-text.ts';
+import { endsLine, messageName } from '../parts/message-text.ts';
 import type { DrawnMessage } from './routing.ts';
 
 export interface DrawnWaitingClient {
@@ -79,11 +79,8 @@ export function placeLooseButtons(
       (box) => isOnSide(boxCenter(box)) && isFree(box, MIN_CLEARANCE, obstacles.lines),
     ];
   }
-  const texts = messages.map((message) => [
-    messageName(message),
-    `${endpointNames(message).join('→')}${message.onBoard === 'delayed' ? ' (delayed)' : ''}`,
-  ]);
-  const sizes = texts.map(textSizeOf).map(({ width, height }) => ({ width: MARK_SIZE + width + CLEARANCE, height }));
+  const texts = messages.map((message) => [messageName(message), endsLine(message)]);
+  const sizes = texts.map(sizeOfMarkWith);
   const isBelow = ({ top }: Box): boolean => top > frame.bottom;
   function place(clientLines: readonly (readonly string[])[]): Placement {
     const requests = [

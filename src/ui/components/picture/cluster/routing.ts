@@ -8,11 +8,11 @@ import type { SceneMessage } from '#scene/messages.ts';
 import type { Scene } from '#scene/types.ts';
 import type { PartitionBand } from '#ui/geometry/partition.ts';
 import { CLIENT_SIZE, type ClusterLayout } from '../geometry/cluster/layout.ts';
-import { markBoxAt, placeMarks, usualPosition } from '../geometry/cluster/marks.ts';
+import { markBoxAt, placeMarks, sizeOfMarkWith, usualPosition } from '../geometry/cluster/marks.ts';
 import { type Disc, findRoutes, pointOnRoute, type Route, routePath, routeUpTo } from '../geometry/cluster/routes.ts';
 import { SERVER_DISC_RADII, serverBox, TERM_BULLET_RADIUS, termBulletOffset } from '../geometry/server.ts';
 import { type Box, boxAround, distance, distanceToSegment, insetBox, type Point } from '#ui/geometry/plane.ts';
-import { endpointNames } from '../parts/message-text.ts';
+import { endpointNames, endsLine, messageLines } from '../parts/message-text.ts';
 import type { LinkFault } from './faults.ts';
 
 export interface DrawnMessage {
@@ -26,7 +26,7 @@ export interface DrawnMessage {
 
 export interface MessageMark {
   readonly box: Box;
-  /** Only a mark that is on no link has text. */
+  /** Empty if the mark is only a glyph. */
   readonly lines: readonly string[];
 }
 
@@ -52,6 +52,8 @@ export interface Surroundings {
   readonly frame: Box;
   /** The most messages that can rest between two servers. Unless it is infinite, one without room is left out too. */
   readonly maxRestingPerLink: number;
+  /** If set, a mark has its message's name where there is room outside these boxes. */
+  readonly boxesClearOfNames: readonly Box[] | null;
 }
 
 type MessageOrLinkFault = SceneMessage | LinkFault;
@@ -108,7 +110,7 @@ export function routeLines(
   readonly linkFaults: readonly DrawnLinkFault[];
   readonly markPositions: MarkPositions;
 } {
-  const { endpoints, partitionBands, maxRestingPerLink } = surroundings;
+  const { endpoints, partitionBands, frame, maxRestingPerLink, boxesClearOfNames } = surroundings;
   const surplus = groups(allMessages.filter(isResting), linkOf).flatMap(([, resting]) =>
     resting.toReversed().slice(maxRestingPerLink),
   );
@@ -126,9 +128,14 @@ export function routeLines(
   );
   // A message that has waited travels on from the place of its mark.
   const waited = messages.filter(({ onBoard, progress }) => onBoard && progress === null);
-  const positions = placeMarks(
-    waited.map((message) => ({ route: routes.get(message)!, earlierPosition: earlierMarks?.get(keyOf(message)) })),
+  const marks = placeMarks(
+    waited.map((message) => ({
+      route: routes.get(message)!,
+      earlierPosition: earlierMarks?.get(keyOf(message)),
+      sizeWithText: boxesClearOfNames && isResting(message) ? sizeOfMarkWith(markLines(message)) : undefined,
+    })),
     [...[...endpoints.values()].flatMap(({ discs }) => discs), ...crosses],
+    { frame, reservedBoxes: boxesClearOfNames ?? [] },
   );
   const markPositions = new Map<string, number>();
   return {
@@ -137,16 +144,25 @@ export function routeLines(
       if (!message.onBoard)
         return { message, route, traveledFraction: traveledFraction(message, route, partitionBands) };
       if (!waited.includes(message)) return { message, route, traveledFraction: 0 };
-      const freePosition = positions[waited.indexOf(message)]!;
-      if (freePosition === null && isResting(message) && Number.isFinite(maxRestingPerLink)) return [];
-      const position = freePosition ?? usualPosition(route);
+      const placed = marks[waited.indexOf(message)];
+      if (!placed && isResting(message) && Number.isFinite(maxRestingPerLink)) return [];
+      const position = placed?.position ?? usualPosition(route);
       markPositions.set(keyOf(message), position);
-      const mark = { box: markBoxAt(route[position]!), lines: [] };
+      const mark = {
+        box: placed?.box ?? markBoxAt(route[position]!),
+        lines: placed?.hasText ? markLines(message) : [],
+      };
       return { message, route, traveledFraction: position / (route.length - 1), ...(isResting(message) && { mark }) };
     }),
     linkFaults,
     markPositions,
   };
+}
+
+/** Two messages can wait on one link, so a mark names their ends, unless it needs that room for fields. */
+function markLines(message: SceneMessage): readonly string[] {
+  const lines = messageLines(message);
+  return lines.length > 1 && message.onBoard !== 'delayed' ? lines : [...lines, endsLine(message)];
 }
 
 /** An edit of the steps gives an id to another message. */

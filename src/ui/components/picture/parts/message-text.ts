@@ -32,6 +32,10 @@ export function endpointNames({
   return [nameOf(from), nameOf(to)];
 }
 
+/** "S1→S3", on a waiting message's button. */
+export const endsLine = (message: SceneMessage): string =>
+  `${endpointNames(message).join('→')}${message.onBoard === 'delayed' ? ' (delayed)' : ''}`;
+
 /** "RequestVote from S1 to S3". */
 export function nameWithEnds(message: NamedMessage & Pick<SceneMessage, 'to' | 'client'>): string {
   const [from, to] = endpointNames(message);

@@ -1,10 +1,10 @@
-import { memo, type ReactNode } from 'react';
+import { memo, type ReactNode, use } from 'react';
 import { type Box, round, type Shape, withoutGroups } from '#figures/drawing/shapes.ts';
 import type { StillPart } from '#figures/drawing/still/parts.ts';
 import { asTyped } from '#ui/kit/jsx/shown-text.ts';
 import { deepEqual } from '#ui/store/deep-equal.ts';
 import { shapeElements } from '../../figure/Shapes.tsx';
-import { Target } from '../parts/Target.tsx';
+import { Target, TargetContext } from '../parts/Target.tsx';
 import { STILL_SCALE } from './scene-drawing.ts';
 
 const textsOf = (shapes: readonly Shape[]): readonly string[] =>
@@ -21,6 +21,7 @@ export function Part({ name, x, y, shapes, selects, label }: StillPart): ReactNo
     target: selects.target,
     box: toLocal(selects.box),
     ...(selects.touchBox && { touchBox: toLocal(selects.touchBox) }),
+    ...(selects.buttonBox && { buttonBox: toLocal(selects.buttonBox) }),
   };
   return (
     <g transform={`translate(${round(STILL_SCALE * x)} ${round(STILL_SCALE * y)})`}>
@@ -48,8 +49,16 @@ const PartContent = memo(function PartContent({ name, shapes, label, area }: Con
     </g>
   );
   if (area === undefined) return content;
+  const { buttonBox, ...boxes } = area;
+  const isRaised = buttonBox && use(TargetContext)?.quickActionFor !== undefined;
+  const button = isRaised && {
+    isRaised,
+    box: buttonBox,
+    touchBox: area.box,
+    cornerRadius: (buttonBox.right - buttonBox.left) / 2,
+  };
   return (
-    <Target {...area} label={label!} visibleText={asTyped(textsOf(shapes).join(' '))}>
+    <Target {...boxes} {...button} label={label!} visibleText={asTyped(textsOf(shapes).join(' '))}>
       {content}
     </Target>
   );

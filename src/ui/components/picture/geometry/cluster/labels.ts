@@ -129,7 +129,7 @@ function pointsNear(subject: LabelSubject, { left, top, right, bottom }: Box): r
   return sort(points, (point) => distance(point, origin));
 }
 
-const requiredLines = <Line extends LabelLine>({ lines }: ClusterLabelRequest<Line>): readonly Line[] =>
+export const requiredLines = <Line extends LabelLine>({ lines }: ClusterLabelRequest<Line>): readonly Line[] =>
   lines.filter(({ isOptional }) => !isOptional);
 
 function placeLabel<Line extends LabelLine>(

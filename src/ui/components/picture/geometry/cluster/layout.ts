@@ -29,6 +29,9 @@ const MIN_RING_HEIGHT = 200;
 const MIN_HEIGHT_FOR_CLIENTS_ABOVE_ROW = 300;
 const MIN_HEIGHT_FOR_LABELS_BELOW = 380;
 const MIN_RADIUS = 20;
+/** A triangle's height divided by its width, which is 0.87 if its sides are equal. */
+const MAX_TRIANGLE_ASPECT = 0.9;
+const MAX_TRIANGLE_WIDTH_SHARE = 0.66;
 /** The width that a server and its term number need in a row or a grid. */
 const MIN_CELL_SIZE_WITH_TERM = 78;
 
@@ -99,8 +102,10 @@ type Arrangement = Pick<ClusterLayout, 'shape' | 'radius' | 'positions' | 'hasRo
 
 function ring(serverCount: number, width: number, height: number, hasLongLinks: boolean): Arrangement {
   const { symbolScale } = ringSizeFor(serverCount);
+  const isTriangle = serverCount === 3;
+  const widthInRadii = isTriangle ? 16 : hasLongLinks ? 20 : 18;
   const radius = Math.round(
-    Math.max(26, symbolScale * Math.min(46, width / (hasLongLinks ? 20 : 18), height / (hasLongLinks ? 14 : 9.4))),
+    Math.max(26, symbolScale * Math.min(46, width / widthInRadii, height / (hasLongLinks ? 14 : 9.4))),
   );
   const angles = range(serverCount).map((i) => (2 * Math.PI * i) / serverCount);
   // A narrow picture has no room for labels beside its lowest servers, so they go below.
@@ -108,13 +113,17 @@ function ring(serverCount: number, width: number, height: number, hasLongLinks: 
     !hasLongLinks && width < LARGE_PICTURE.width && height >= MIN_HEIGHT_FOR_LABELS_BELOW ? 0.11 * height : 0;
   const top = 1.5 * radius + 8;
   const bottom = height - Math.max(1.5 * radius, serverBox({ x: 0, y: 0 }, radius).bottom) - 6 - labelSpace;
-  const radiusY = (bottom - top) / (1 + Math.max(...angles.map((angle) => -Math.cos(angle))));
-  const halfWidthShare = hasLongLinks ? 0.35 : width < LARGE_PICTURE.width ? 0.28 : 0.225;
-  const halfWidth = Math.min(halfWidthShare * width, 2.6 * radiusY);
+  const usualShare = hasLongLinks ? 0.35 : width < LARGE_PICTURE.width ? 0.28 : 0.225;
+  // In a high picture, a triangle first gets wider, and then leaves some of the height unused.
+  const triangleWidth = Math.min(MAX_TRIANGLE_WIDTH_SHARE * width, (bottom - top) / MAX_TRIANGLE_ASPECT);
+  const fullWidth = Math.max(2 * usualShare * width, isTriangle ? triangleWidth : 0);
+  const ringHeight = Math.min(bottom - top, isTriangle ? MAX_TRIANGLE_ASPECT * fullWidth : Infinity);
+  const radiusY = ringHeight / (1 + Math.max(...angles.map((angle) => -Math.cos(angle))));
+  const halfWidth = Math.min(fullWidth / 2, 2.6 * radiusY);
   const radiusX = halfWidth / Math.max(...angles.map(Math.sin));
   const positions = angles.map((angle) => ({
     x: width / 2 + radiusX * Math.sin(angle),
-    y: top + radiusY * (1 - Math.cos(angle)),
+    y: (top + bottom - ringHeight) / 2 + radiusY * (1 - Math.cos(angle)),
   }));
   return { shape: 'ring', radius, positions, hasRoomForTerms: true };
 }
