@@ -8,7 +8,7 @@ import { proseToPlainText } from '#formats/prose.ts';
 import { disabledRulesSummary } from '#narration/rules/disabled-rules.ts';
 import { icons } from '#ui/kit/controls/index.ts';
 import { ServerShape } from '#ui/kit/glyphs/index.ts';
-import { type BoardState, hasReplayEnded, isAnimating, isPlayingByItself } from '#ui/store/board/session.ts';
+import { type BoardState, canMove, hasReplayEnded, isAnimating, isPlayingByItself } from '#ui/store/board/session.ts';
 import { SubscriptText } from '../text/SubscriptText.tsx';
 import { viewerText } from '../viewer/text.ts';
 import { Viewer, type ViewerButton, type ViewerProps } from '../viewer/Viewer.tsx';
@@ -79,7 +79,7 @@ export function Board(props: Props): ReactNode {
     if (isSolved && document.hasFocus())
       root.current!.querySelector<HTMLElement>('#play')?.focus({ preventScroll: true });
   }, [isSolved]);
-  const limits = isSolved || isLost(state) ? '' : limitsOf(board, moves);
+  const limits = isSolved ? '' : limitsOf(board, moves, view === null || canMove(view));
   const rulesOff = look === 'broken' ? '' : disabledRulesSummary(view?.legs.at(-1)!.scene.disabledRules ?? []);
   const announcement = replay
     ? replayAnnouncement(state, board)
@@ -134,17 +134,15 @@ export function Board(props: Props): ReactNode {
           </ul>
         )}
         <div className={styles.status}>
-          {(rulesOff !== '' || limits !== '') && (
+          {rulesOff !== '' && (
             <p className={styles.limits}>
-              {rulesOff !== '' && (
-                <b className={styles.ruleOff}>
-                  <icons.SwitchOff />
-                  {rulesOff}
-                </b>
-              )}{' '}
-              {limits}
+              <b className={styles.ruleOff}>
+                <icons.SwitchOff />
+                {rulesOff}
+              </b>
             </p>
           )}
+          {limits !== '' && <p className={styles.limits}>{limits}</p>}
           {progress && !replay && <GoalMeter {...progress} />}
         </div>
         <div className={styles.news} role="group" aria-label={boardText.progress}>

@@ -15,3 +15,8 @@ test.each([
   const { board } = new Map(levelBoards()).get(`break-it/${rule}`)!;
   expect(limitsOf(board, moves.split(' ').filter(Boolean))).toBe(limits);
 });
+
+test('a board without a possible move promises none', () => {
+  const { board } = new Map(levelBoards()).get('break-it/forgetsVote')!;
+  expect(limitsOf(board, ['restart-2'], false)).toBe('Terms can’t go above 1. You can’t restart a server again.');
+});

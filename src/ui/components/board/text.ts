@@ -45,7 +45,7 @@ const LIMITED_MOVES = [
 ] as const;
 
 /** States every limit that the student can run into, with what is left of it. */
-export function limitsOf(board: Board, moves: readonly MoveId[]): string {
+export function limitsOf(board: Board, moves: readonly MoveId[], hasMoves = true): string {
   if (board.kind === 'steps') return '';
   const bounds = board.kind === 'stepwise' ? board.bounds : undefined;
   const limits = [bounds?.writes, bounds?.crashes, board.maxMoves].flatMap((limit, i) => {
@@ -56,7 +56,7 @@ export function limitsOf(board: Board, moves: readonly MoveId[]): string {
   const usedUp = limits.filter(({ left }) => left === 0).map(({ another }) => another);
   return [
     board.kind === 'stepwise' && board.actions.includes('timeout') && `Terms can’t go above ${board.bounds.term}.`,
-    possible.length > 0 && `You can ${moves.length > 0 ? 'still ' : ''}${formatList(possible, 'and')}.`,
+    hasMoves && possible.length > 0 && `You can ${moves.length > 0 ? 'still ' : ''}${formatList(possible, 'and')}.`,
     usedUp.length > 0 && `You can’t ${formatList(usedUp, 'or')}.`,
   ]
     .filter(Boolean)

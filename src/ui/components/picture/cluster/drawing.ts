@@ -20,7 +20,7 @@ import {
   withRoundRing,
   withScrollingGrid,
 } from '../geometry/cluster/layout.ts';
-import { MARK_SIZE } from '../geometry/cluster/marks.ts';
+import { MARK_SIZE, usualPosition } from '../geometry/cluster/marks.ts';
 import { pointOnRoute, pointsAlong, type Route, routeUpTo } from '../geometry/cluster/routes.ts';
 import {
   type Box,
@@ -120,7 +120,7 @@ function attemptDrawing(
   ];
   const hasLongLinks = scene.needsLongLinks && clientIds.length === 0 && !scene.focus.fields?.length;
   const fullLayout = layOutCluster(scene.servers.length, width, height, clientIds.length > 0, hasLongLinks);
-  const fittedLayout = scene.focus.isTurningPoint ? withRoundRing(fullLayout) : fullLayout;
+  const fittedLayout = scene.focus.isTurningPoint || (isRaised && !scene.isStepByStep) ? withRoundRing(fullLayout) : fullLayout;
   const hasOwnClient = isRaised && !scene.needsLongLinks && scene.focus.clients?.length === 1;
   const belowClient = hasOwnClient ? layOutBelowClient(scene.servers.length, width, height) : null;
   const homeLayout =
@@ -148,9 +148,9 @@ function attemptDrawing(
     ...linkFaults.map(({ crossPosition: crossCenter }) => boxAround(crossCenter, { width: 28, height: 28 })),
   ];
   const marks = messages.flatMap(({ mark }) => mark?.box ?? []);
-  // A label may interrupt the dots in front of a waiting message.
+  // A label may interrupt the dots in front of a waiting message, and if it has no other place, most of the line behind it.
   const routes = messages.map(({ route, mark, traveledFraction }) =>
-    mark ? routeUpTo(route, traveledFraction).slice(0, -1) : route,
+    mark ? routeUpTo(route, traveledFraction).slice(0, boxesClearOfNames?.length ? usualPosition(route) : -1) : route,
   );
   const strays = scene.messages.filter(
     (message) => canScroll && isResting(message) && messages.every((drawn) => drawn.message !== message),
