@@ -213,3 +213,24 @@ test('the form shows a run that reaches the goal in the opposite order', async (
   await expect(page.getByText('Your steps solve the task in 1 move.', { exact: true })).toBeVisible();
   await expect(warning).toBeHidden();
 });
+
+test('a task with a rule off can be handed in as soon as it is solved, and its replay is optional', async ({
+  page,
+}) => {
+  await page.goto('./#steps/options:+no+noop/rule+off:+votesForAnyLog/elect+S1/write/replicate+to+S2+and+S3/elect+S5');
+  await button(page, 'Make it a task').click();
+  await createAndTry(page);
+  await chooseFromMenu(page, 'Show me');
+  await expect(page.getByRole('heading', { name: /^Goal reached/ })).toBeVisible({ timeout: 30_000 });
+  for (const size of [
+    { width: 1366, height: 657 },
+    { width: 390, height: 664 },
+  ]) {
+    await page.setViewportSize(size);
+    for (const name of ['Hand in', 'Replay']) await expect(button(page, name)).toBeInViewport({ ratio: 1 });
+  }
+  await button(page, 'Replay').click();
+  await expect(page.getByRole('region', { name: 'The same moves, with the rule on' })).toBeVisible();
+  await button(page, 'Hand in').click();
+  await expect(page.getByRole('dialog')).toContainText('Your moves reach the goal.');
+});

@@ -70,6 +70,16 @@ describe('Replay', () => {
   });
 });
 
+test('a solved task doesn’t repeat its instruction', async () => {
+  await open('#lesson/one-leader-per-term/followers', { reducedMotion: true });
+  expect(slideText()).toHaveTextContent('Make S2 the leader.');
+  await user.click(button('More actions'));
+  await waitUntil(() => expect(screen.getByRole('menuitem', { name: 'Show me' })).toBeVisible());
+  await user.click(screen.getByRole('menuitem', { name: 'Show me' }));
+  await waitUntil(() => expect(headline()).toBe('Goal reached'));
+  expect(slideText()).not.toHaveTextContent('Make S2 the leader.');
+});
+
 describe('the focus', () => {
   test('leaves Next for the headline of a question, and returns to it after the answer', async () => {
     await open('#lesson/an-ordered-log/logs', { reducedMotion: true });

@@ -40,6 +40,8 @@ interface Props extends Pick<ViewerProps, 'place' | 'back'>, Omit<BoardToolsProp
   readonly done: Omit<ViewerButton, 'run'>;
   /** The same for an unsolved one. */
   readonly skip?: Omit<ViewerButton, 'run'>;
+  /** Keeps `done` as the main button while a solution can be replayed with the rule on. */
+  readonly isReplayOptional?: boolean;
   /** Null if nothing follows the board. */
   readonly onLeave: ViewerButton['run'];
   /** Appears once the goal is reached. */
@@ -57,6 +59,7 @@ export function Board(props: Props): ReactNode {
     back,
     done,
     skip = { label: viewerText.skip },
+    isReplayOptional = false,
     onLeave,
     children,
     ...tools
@@ -86,7 +89,9 @@ export function Board(props: Props): ReactNode {
     ? replayAnnouncement(state, board)
     : joinMessages(note?.tone === 'hint' ? [note] : [result, isSolved ? { ...note!, lead: `${title}.` } : note]);
   // After an attack, Next starts the replay with the rule on, and leads on only once that has ended.
-  const awaitsReplay = isSolved && remedyOf(board) !== undefined && !hasReplayEnded(state);
+  const hasReplay = isSolved && remedyOf(board) !== undefined;
+  const awaitsReplay = hasReplay && !isReplayOptional && !hasReplayEnded(state);
+  const replayButton = { ...REPLAY, run: () => void session.replayWithRule() };
   const replayNext = { ...NEXT, run: () => void session.replayWithRule(replay?.plan.endCount) };
   return (
     <div ref={root} className={styles.board} onKeyDown={undoOnShortcut}>
@@ -103,9 +108,10 @@ export function Board(props: Props): ReactNode {
           hasIdea: task.hint !== '',
           commands: [...(awaitsReplay && onLeave ? [{ label: boardText.skipReplay, run: onLeave }] : []), ...commands],
         })}
+        {...(hasReplay && isReplayOptional && !replay && { help: replayButton })}
         replay={
           replay
-            ? { ...REPLAY, run: () => void session.replayWithRule() }
+            ? replayButton
             : {
                 ...UNDO,
                 run: moves.length > 0 ? () => void session.undo() : null,
@@ -156,7 +162,9 @@ export function Board(props: Props): ReactNode {
           {isSolved && !replay && task.rule && (
             <Message message={{ tone: 'plain', lead: remedyText(board).lead, text: task.rule }} />
           )}
-          {awaitsReplay && !replay && <p>{boardText.replayFollows(remedyText(board).on)}</p>}
+          {hasReplay && !replay && (
+            <p>{boardText[isReplayOptional ? 'replayOffered' : 'replayFollows'](remedyText(board).on)}</p>
+          )}
           {replay && <ReplayMoves session={session} />}
           {isSolved && (!replay || hasReplayEnded(state)) && children}
         </div>
@@ -181,9 +189,9 @@ function headingOf(state: BoardState, task: TaskText, introduction: string): Hea
   if (!isGoalShown(state)) return { title, subtitle: proseToPlainText(open.introduction), look: 'open' };
   const { violation } = state.view!;
   if (violation) return { title: boardText.broke(violation.property), subtitle: violation.text, look: 'broken' };
-  // The instruction isn't repeated, because it would read as the next thing to do.
+  // The bare instruction would read as the next thing to do.
   return task.impossibleGoals
-    ? { title: boardText.stopped, subtitle: '', look: 'stopped' }
+    ? { title: boardText.stopped, subtitle: boardText.pastGoal(proseToPlainText(task.instruction)), look: 'stopped' }
     : { title: boardText.solved, subtitle: '', look: 'solved' };
 }
 

@@ -12,6 +12,7 @@ export const boardText = {
   goal: 'Goal',
   solved: 'Goal reached',
   stopped: 'It can’t be done',
+  pastGoal: (instruction: string) => instruction.replace(/^Try to /, 'You tried to '),
   broke: (property: string) => `Goal reached: you broke ${property}`,
   progress: 'What happened',
   moves: 'Your moves',
@@ -21,6 +22,7 @@ export const boardText = {
   stop: 'Stop',
   skipReplay: 'Skip the replay',
   replayFollows: (remedy: string) => `Next replays your moves ${remedy}.`,
+  replayOffered: (remedy: string) => `Replay shows your moves ${remedy}.`,
   startOver: 'Start over',
   retry: 'Try again',
   outdatedSolution:

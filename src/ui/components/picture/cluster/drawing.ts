@@ -120,7 +120,8 @@ function attemptDrawing(
   ];
   const hasLongLinks = scene.needsLongLinks && clientIds.length === 0 && !scene.focus.fields?.length;
   const fullLayout = layOutCluster(scene.servers.length, width, height, clientIds.length > 0, hasLongLinks);
-  const fittedLayout = scene.focus.isTurningPoint || (isRaised && !scene.isStepByStep) ? withRoundRing(fullLayout) : fullLayout;
+  const fittedLayout =
+    scene.focus.isTurningPoint || (isRaised && !scene.isStepByStep) ? withRoundRing(fullLayout) : fullLayout;
   const hasOwnClient = isRaised && !scene.needsLongLinks && scene.focus.clients?.length === 1;
   const belowClient = hasOwnClient ? layOutBelowClient(scene.servers.length, width, height) : null;
   const homeLayout =
@@ -148,9 +149,10 @@ function attemptDrawing(
     ...linkFaults.map(({ crossPosition: crossCenter }) => boxAround(crossCenter, { width: 28, height: 28 })),
   ];
   const marks = messages.flatMap(({ mark }) => mark?.box ?? []);
+  const isShortOfRoom = Boolean(boxesClearOfNames?.length);
   // A label may interrupt the dots in front of a waiting message, and if it has no other place, most of the line behind it.
   const routes = messages.map(({ route, mark, traveledFraction }) =>
-    mark ? routeUpTo(route, traveledFraction).slice(0, boxesClearOfNames?.length ? usualPosition(route) : -1) : route,
+    mark ? routeUpTo(route, traveledFraction).slice(0, isShortOfRoom ? usualPosition(route) : -1) : route,
   );
   const strays = scene.messages.filter(
     (message) => canScroll && isResting(message) && messages.every((drawn) => drawn.message !== message),
@@ -195,14 +197,15 @@ function attemptDrawing(
     return { ...request, detachedLines: lines.map((line) => ({ ...line, text: `C${id}: ${line.text}` })) };
   });
   const hasDetails = ({ lines }: LabelRequest): boolean => lines.some(({ isOptional }) => !isOptional);
+  const hasLabel = ({ message, mark }: DrawnMessage): boolean =>
+    !mark?.lines.length && needsLabel(message, scene) && !(isShortOfRoom && hasOnlyName(message));
   const requests: readonly LabelRequest[] = [
     ...notes.map((lines) => noteRequest(lines, layout)),
     ...clientRequests,
     ...serverRequests.filter(hasDetails),
-    ...groups(
-      messages.filter(({ message, mark }) => !mark?.lines.length && needsLabel(message, scene)),
-      ({ message }) => labelKey(message),
-    ).flatMap(([, group]) => (isNamedOnDemand(group) ? [] : messageRequest(group, scene))),
+    ...groups(messages.filter(hasLabel), ({ message }) => labelKey(message)).flatMap(([, group]) =>
+      isNamedOnDemand(group) ? [] : messageRequest(group, scene),
+    ),
     ...messages
       .filter(({ message, mark }) => mark && message.id === scene.nextMessage)
       .map((drawn) => nextRequest(drawn, layout)),
@@ -298,13 +301,14 @@ function labelKey(message: SceneMessage): string {
   return [type.endsWith('Response') ? to : from, term, message.onBoard, ...messageLines(message)].join();
 }
 
+const hasOnlyName = (message: SceneMessage): boolean =>
+  message.onBoard === 'waiting' && messageLines(message).length === 1;
+
 const hasButtons = (group: readonly DrawnMessage[]): boolean => group.every(({ mark }) => mark);
 
 /** Beside one of several buttons, a name and a count would seem to be about that one. Each button has a name tag. */
 const isNamedOnDemand = (group: readonly DrawnMessage[]): boolean =>
-  group.length > 1 &&
-  hasButtons(group) &&
-  group.every(({ message }) => message.onBoard === 'waiting' && messageLines(message).length === 1);
+  group.length > 1 && hasButtons(group) && group.every(({ message }) => hasOnlyName(message));
 
 function messageRequest(group: readonly DrawnMessage[], { hasOmittedMessages }: Scene): LabelRequest {
   const messages = group.map(({ message }) => message);

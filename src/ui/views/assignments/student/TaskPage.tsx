@@ -62,6 +62,7 @@ export function TaskPage({
         back={{ run: null }}
         done={{ label: isHomework ? 'Hand in' : viewerText.finish }}
         skip={{ label: isHomework ? 'Hand in' : viewerText.skip }}
+        isReplayOptional={isHomework}
         onLeave={isHomework ? () => setHandingIn(true) : leaveTask}
         commands={[]}
         hidesShowMe={isHomework && task.scoring?.hidesShowMe === true}
