@@ -42,7 +42,8 @@ const LIMITED_MOVES = [
     some: (count: number) => `restart a server ${count === 1 ? 'once' : `${count} times`}`,
     another: 'restart a server again',
   },
-  { prefix: '', some: (count: number) => `make ${pluralize(count, 'move', 'moves')}`, another: 'make another move' },
+  // The board has its own message for the last move.
+  { prefix: '', some: (count: number) => `make ${pluralize(count, 'move', 'moves')}`, another: null },
 ] as const;
 
 /** States every limit that the student can run into, with what is left of it. */
@@ -54,7 +55,7 @@ export function limitsOf(board: Board, moves: readonly MoveId[], hasMoves = true
     return limit ? { some, another, left: limit - moves.filter((id) => id.startsWith(prefix)).length } : [];
   });
   const possible = limits.filter(({ left }) => left > 0).map(({ some, left }) => some(left));
-  const usedUp = limits.filter(({ left }) => left === 0).map(({ another }) => another);
+  const usedUp = limits.filter(({ left }) => left === 0).flatMap(({ another }) => another ?? []);
   return [
     board.kind === 'stepwise' && board.actions.includes('timeout') && `Terms can’t go above ${board.bounds.term}.`,
     hasMoves && possible.length > 0 && `You can ${moves.length > 0 ? 'still ' : ''}${formatList(possible, 'and')}.`,

@@ -174,8 +174,10 @@ function attemptDrawing(
     const isNarrow = width < (scene.isStepByStep ? MIN_INTERACTIVE_WIDTH_FOR_ALL_LABELS : MIN_WIDTH_FOR_ALL_LABELS);
     const isCrowded = layout.shape === 'grid' || ((isShort || isNarrow) && scene.focus.servers === undefined);
     const lines = role.isOptional && isCrowded ? details : [role, ...details];
-    // The wide ring of Step by step leaves no room beside its outermost servers.
-    const isAtEdge = scene.isStepByStep && Math.abs(layout.positions[server.id - 1]!.x - width / 2) > 0.32 * width;
+    // Neither the wide ring of Step by step nor a narrow picture's triangle leaves room beside its outermost servers.
+    const isAtEdge =
+      (scene.isStepByStep || (isNarrow && scene.servers.length === 3)) &&
+      Math.abs(layout.positions[server.id - 1]!.x - width / 2) > 0.32 * width;
     const request = symbolRequest(
       `S${server.id}`,
       lines,
