@@ -220,8 +220,12 @@ test('a task with a rule off can be handed in as soon as it is solved, and its r
   await page.goto('./#steps/options:+no+noop/rule+off:+votesForAnyLog/elect+S1/write/replicate+to+S2+and+S3/elect+S5');
   await button(page, 'Make it a task').click();
   await createAndTry(page);
-  await chooseFromMenu(page, 'Show me');
-  await expect(page.getByRole('heading', { name: /^Goal reached/ })).toBeVisible({ timeout: 30_000 });
+  await move(page, 1, 1, /^Elect/);
+  await move(page, 2, 1, /^Write/);
+  await move(page, 3, 1, 'Replicate to S2');
+  await move(page, 4, 1, 'Replicate to S3');
+  await act(page, 5, /^Elect/);
+  await expect(page.getByRole('heading', { name: /^Goal reached/ })).toBeVisible();
   for (const size of [
     { width: 1366, height: 657 },
     { width: 390, height: 664 },

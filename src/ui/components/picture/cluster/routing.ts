@@ -74,6 +74,7 @@ const CROSS_FRACTIONS = [0.5, 0.6, 0.4, 0.7, 0.3];
 const MAX_USEFUL_CLEARANCE = 24;
 /** Marks stay this far from the center of a cross. */
 const CROSS_RADIUS = 26;
+const MAX_MARK_LINE_LENGTH = 15;
 
 /** Returns the servers and clients by their names, such as S1 and C1. A ring is a timer or a round button. */
 export function endpointsOf(
@@ -111,8 +112,8 @@ export function routeLines(
   readonly markPositions: MarkPositions;
 } {
   const { endpoints, partitionBands, frame, maxRestingPerLink, boxesClearOfNames } = surroundings;
-  const surplus = groups(allMessages.filter(isResting), linkOf).flatMap(([, resting]) =>
-    resting.toReversed().slice(maxRestingPerLink),
+  const surplus = groups(allMessages.filter(isResting), linkOf).flatMap(([, onLink]) =>
+    onLink.toReversed().slice(maxRestingPerLink),
   );
   const messages = allMessages.filter(
     (message) => !surplus.includes(message) && endpointNames(message).every((name) => endpoints.has(name)),
@@ -128,11 +129,12 @@ export function routeLines(
   );
   // A message that has waited travels on from the place of its mark.
   const waited = messages.filter(({ onBoard, progress }) => onBoard && progress === null);
+  const resting = messages.filter(isResting);
   const marks = placeMarks(
     waited.map((message) => ({
       route: routes.get(message)!,
       earlierPosition: earlierMarks?.get(keyOf(message)),
-      sizeWithText: boxesClearOfNames && isResting(message) ? sizeOfMarkWith(markLines(message)) : undefined,
+      sizeWithText: boxesClearOfNames && isResting(message) ? sizeOfMarkWith(markLines(message, resting)) : undefined,
     })),
     [...[...endpoints.values()].flatMap(({ discs }) => discs), ...crosses],
     { frame, reservedBoxes: boxesClearOfNames ?? [] },
@@ -150,7 +152,7 @@ export function routeLines(
       markPositions.set(keyOf(message), position);
       const mark = {
         box: placed?.box ?? markBoxAt(route[position]!),
-        lines: placed?.hasText ? markLines(message) : [],
+        lines: placed?.hasText ? markLines(message, resting) : [],
       };
       return { message, route, traveledFraction: position / (route.length - 1), ...(isResting(message) && { mark }) };
     }),
@@ -159,10 +161,13 @@ export function routeLines(
   };
 }
 
-/** Two messages can wait on one link, so a mark names their ends, unless it needs that room for fields. */
-function markLines(message: SceneMessage): readonly string[] {
+/** Messages can wait on one link in both directions, so a mark names its ends. With only one sender, long fields replace them. */
+function markLines(message: SceneMessage, all: readonly SceneMessage[]): readonly string[] {
   const lines = messageLines(message);
-  return lines.length > 1 && message.onBoard !== 'delayed' ? lines : [...lines, endsLine(message)];
+  const joined = [endsLine(message), ...lines.slice(1)].join(', ');
+  if (joined.length <= MAX_MARK_LINE_LENGTH) return [lines[0]!, joined];
+  const isClear = message.onBoard !== 'delayed' && all.every(({ from }) => from === message.from);
+  return isClear ? lines : [...lines, endsLine(message)];
 }
 
 /** An edit of the steps gives an id to another message. */

@@ -56,6 +56,8 @@ test('a task’s messages have their names and ends or their fields, but those o
   expect(markTextsOf(draw({ ...election, isStepByStep: true }, SIZES.phone))).toEqual(['', '']);
   const write = await sceneOf('an-ordered-log/apply-everywhere', ['write-1']);
   expect(markTextsOf(draw(write, SIZES.phoneWithLogs))).toEqual(Array(2).fill('AppendEntries leaderCommit 0'));
+  const messages = election.messages.map((message) => ({ ...message, chosenFields: [['term', 2]] as const }));
+  expect(markTextsOf(draw({ ...election, messages }, SIZES.phone))).toContain('RequestVote S1→S2, term 2');
 });
 
 test('beside a tally that has little room, a message is still named', async () => {
