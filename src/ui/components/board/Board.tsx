@@ -8,7 +8,7 @@ import { proseToPlainText } from '#formats/prose.ts';
 import { disabledRulesSummary } from '#narration/rules/disabled-rules.ts';
 import { icons } from '#ui/kit/controls/index.ts';
 import { ServerShape } from '#ui/kit/glyphs/index.ts';
-import { type BoardState, hasReplayEnded, isAnimating, isPlayingByItself } from '#ui/store/board/session.ts';
+import { type BoardState, canMove, hasReplayEnded, isAnimating, isPlayingByItself } from '#ui/store/board/session.ts';
 import { SubscriptText } from '../text/SubscriptText.tsx';
 import { NEXT, REPLAY, UNDO, type ViewerButton } from '../viewer/buttons.ts';
 import { viewerText } from '../viewer/text.ts';
@@ -40,6 +40,8 @@ interface Props extends Pick<ViewerProps, 'place' | 'back'>, Omit<BoardToolsProp
   readonly done: Omit<ViewerButton, 'run'>;
   /** The same for an unsolved one. */
   readonly skip?: Omit<ViewerButton, 'run'>;
+  /** Keeps `done` as the main button while a solution can be replayed with the rule on. */
+  readonly isReplayOptional?: boolean;
   /** Null if nothing follows the board. */
   readonly onLeave: ViewerButton['run'];
   /** Appears once the goal is reached. */
@@ -57,6 +59,7 @@ export function Board(props: Props): ReactNode {
     back,
     done,
     skip = { label: viewerText.skip },
+    isReplayOptional = false,
     onLeave,
     children,
     ...tools
@@ -80,13 +83,15 @@ export function Board(props: Props): ReactNode {
     if (isSolved && document.hasFocus())
       root.current!.querySelector<HTMLElement>('#play')?.focus({ preventScroll: true });
   }, [isSolved]);
-  const limits = isSolved ? [] : limitsOf(board, moves);
+  const limits = isSolved ? '' : limitsOf(board, moves, view === null || canMove(view));
   const rulesOff = look === 'broken' ? '' : disabledRulesSummary(view?.legs.at(-1)!.scene.disabledRules ?? []);
   const announcement = replay
     ? replayAnnouncement(state, board)
     : joinMessages(note?.tone === 'hint' ? [note] : [result, isSolved ? { ...note!, lead: `${title}.` } : note]);
   // After an attack, Next starts the replay with the rule on, and leads on only once that has ended.
-  const awaitsReplay = isSolved && remedyOf(board) !== undefined && !hasReplayEnded(state);
+  const hasReplay = isSolved && remedyOf(board) !== undefined;
+  const awaitsReplay = hasReplay && !isReplayOptional && !hasReplayEnded(state);
+  const replayButton = { ...REPLAY, run: () => void session.replayWithRule() };
   const replayNext = { ...NEXT, run: () => void session.replayWithRule(replay?.plan.endCount) };
   return (
     <div ref={root} className={styles.board} onKeyDown={undoOnShortcut}>
@@ -103,9 +108,10 @@ export function Board(props: Props): ReactNode {
           hasIdea: task.hint !== '',
           commands: [...(awaitsReplay && onLeave ? [{ label: boardText.skipReplay, run: onLeave }] : []), ...commands],
         })}
+        {...(hasReplay && isReplayOptional && !replay && { help: replayButton })}
         replay={
           replay
-            ? { ...REPLAY, run: () => void session.replayWithRule() }
+            ? replayButton
             : {
                 ...UNDO,
                 run: moves.length > 0 ? () => void session.undo() : null,
@@ -115,12 +121,14 @@ export function Board(props: Props): ReactNode {
         back={back}
         next={awaitsReplay ? replayNext : { ...(isSolved ? done : skip), run: onLeave, isQuiet: !isSolved }}
       >
-        <p
-          className={styles.subtitle}
-          data-is-past={look !== 'broken' && (moves.length > 0 || note !== null) ? '' : undefined}
-        >
-          <SubscriptText text={subtitle} />
-        </p>
+        {subtitle !== '' && (
+          <p
+            className={styles.subtitle}
+            data-is-past={look !== 'broken' && (moves.length > 0 || note !== null) ? '' : undefined}
+          >
+            <SubscriptText text={subtitle} />
+          </p>
+        )}
         {task.listedGoal && !isSolved && (
           <ul className={styles.conditions}>
             {task.listedGoal.items.map((item) => (
@@ -129,17 +137,15 @@ export function Board(props: Props): ReactNode {
           </ul>
         )}
         <div className={styles.status}>
-          {(rulesOff !== '' || limits.length > 0) && (
+          {rulesOff !== '' && (
             <p className={styles.limits}>
-              {rulesOff !== '' && (
-                <b className={styles.ruleOff}>
-                  <icons.SwitchOff />
-                  {rulesOff}
-                </b>
-              )}{' '}
-              {limits.join(' · ')}
+              <b className={styles.ruleOff}>
+                <icons.SwitchOff />
+                {rulesOff}
+              </b>
             </p>
           )}
+          {limits !== '' && <p className={styles.limits}>{limits}</p>}
           {progress && !replay && <GoalMeter {...progress} />}
         </div>
         <div className={styles.news} role="group" aria-label={boardText.progress}>
@@ -156,7 +162,9 @@ export function Board(props: Props): ReactNode {
           {isSolved && !replay && task.rule && (
             <Message message={{ tone: 'plain', lead: remedyText(board).lead, text: task.rule }} />
           )}
-          {awaitsReplay && !replay && <p>{boardText.replayFollows(remedyText(board).on)}</p>}
+          {hasReplay && !replay && (
+            <p>{boardText[isReplayOptional ? 'replayOffered' : 'replayFollows'](remedyText(board).on)}</p>
+          )}
           {replay && <ReplayMoves session={session} />}
           {isSolved && (!replay || hasReplayEnded(state)) && children}
         </div>
@@ -176,15 +184,15 @@ interface Heading {
 
 function headingOf(state: BoardState, task: TaskText, introduction: string): Heading {
   // Several conditions are unreadable as one sentence.
-  const instruction = task.listedGoal ? '' : proseToPlainText(task.instruction);
   const open = task.listedGoal ?? { instruction: task.instruction, introduction };
   const title = `${boardText.goal}: ${proseToPlainText(open.instruction)}`;
   if (!isGoalShown(state)) return { title, subtitle: proseToPlainText(open.introduction), look: 'open' };
   const { violation } = state.view!;
   if (violation) return { title: boardText.broke(violation.property), subtitle: violation.text, look: 'broken' };
+  // The bare instruction would read as the next thing to do.
   return task.impossibleGoals
-    ? { title: boardText.stopped, subtitle: instruction, look: 'stopped' }
-    : { title: boardText.solved, subtitle: instruction, look: 'solved' };
+    ? { title: boardText.stopped, subtitle: boardText.pastGoal(proseToPlainText(task.instruction)), look: 'stopped' }
+    : { title: boardText.solved, subtitle: '', look: 'solved' };
 }
 
 function Message({ message }: { readonly message: BoardMessage | null }): ReactNode {

@@ -1,12 +1,17 @@
 /** Computes what the cluster picture draws for a scene. */
-import { cross, groups } from 'd3';
+import { cross, groups, least, sum } from 'd3';
 import { colorTermOfMessage } from '#design/term-colors.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import type { SceneMessage } from '#scene/messages.ts';
 import type { Scene } from '#scene/types.ts';
 import type { PartitionBand } from '#ui/geometry/partition.ts';
 import { withSidesTogether } from '../geometry/cluster/bands.ts';
-import { type ClusterLabelRequest, placeClusterLabels, type PlacedClusterLabel } from '../geometry/cluster/labels.ts';
+import {
+  type ClusterLabelRequest,
+  placeClusterLabels,
+  type PlacedClusterLabel,
+  requiredLines,
+} from '../geometry/cluster/labels.ts';
 import {
   clientPosition,
   type ClusterLayout,
@@ -15,9 +20,17 @@ import {
   withRoundRing,
   withScrollingGrid,
 } from '../geometry/cluster/layout.ts';
-import { MARK_SIZE } from '../geometry/cluster/marks.ts';
+import { MARK_SIZE, usualPosition } from '../geometry/cluster/marks.ts';
 import { pointOnRoute, pointsAlong, type Route, routeUpTo } from '../geometry/cluster/routes.ts';
-import { boxAround, boxCenter, distanceToBox, type Point, pointBetween } from '#ui/geometry/plane.ts';
+import {
+  type Box,
+  boxAround,
+  boxCenter,
+  distanceToBox,
+  insetBox,
+  type Point,
+  pointBetween,
+} from '#ui/geometry/plane.ts';
 import { endedMessageLabel } from '../../text/message-labels.ts';
 import { isServerInFocus } from '../parts/focus.ts';
 import { endpointNames, MESSAGE_STATUS_LABELS, messageLines, messageName } from '../parts/message-text.ts';
@@ -68,6 +81,7 @@ const MIN_INTERACTIVE_WIDTH_FOR_ALL_LABELS = 760;
 const MAX_RESTING_PER_LINK = 3;
 /** The room below an interactive picture's grid for the notes about the network. */
 const NOTES_HEIGHT = 120;
+const LABEL_CLEARANCE = 4;
 
 interface DrawingOptions {
   /** The servers are on round buttons, which their labels stay clear of. */
@@ -78,16 +92,36 @@ interface DrawingOptions {
   readonly earlierMarks?: MarkPositions;
 }
 
-export function drawCluster(
+export function drawCluster(props: PictureViewProps, options: DrawingOptions = {}): ClusterDrawing {
+  // Step by step has many more messages, and names only the one that Next delivers.
+  if (!options.canScroll || props.scene.isStepByStep) return attemptDrawing(props, options, null).drawing;
+  const named = attemptDrawing(props, options, []);
+  if (named.omittedCount === 0) return named.drawing;
+  // A message's name gives way to a server's label, such as its votes.
+  const unnamed = attemptDrawing(props, options, null);
+  const partlyNamed = attemptDrawing(props, options, unnamed.serverLabelBoxes);
+  return least([named, partlyNamed, unnamed], ({ omittedCount }) => omittedCount)!.drawing;
+}
+
+interface DrawingAttempt {
+  readonly drawing: ClusterDrawing;
+  readonly serverLabelBoxes: readonly Box[];
+  /** Counts the required lines of the servers' labels that didn't fit. */
+  readonly omittedCount: number;
+}
+
+function attemptDrawing(
   { scene, width, height, hidesAnswerSpoilers, spareWidth = 0 }: PictureViewProps,
-  { isRaised = false, canScroll = false, earlierMarks }: DrawingOptions = {},
-): ClusterDrawing {
+  { isRaised = false, canScroll = false, earlierMarks }: DrawingOptions,
+  boxesClearOfNames: Surroundings['boxesClearOfNames'],
+): DrawingAttempt {
   const clientIds = [
     ...new Set([...(scene.focus.clients ?? []), ...scene.messages.flatMap(({ client }) => client ?? [])]),
   ];
   const hasLongLinks = scene.needsLongLinks && clientIds.length === 0 && !scene.focus.fields?.length;
   const fullLayout = layOutCluster(scene.servers.length, width, height, clientIds.length > 0, hasLongLinks);
-  const fittedLayout = scene.focus.isTurningPoint ? withRoundRing(fullLayout) : fullLayout;
+  const fittedLayout =
+    scene.focus.isTurningPoint || (isRaised && !scene.isStepByStep) ? withRoundRing(fullLayout) : fullLayout;
   const hasOwnClient = isRaised && !scene.needsLongLinks && scene.focus.clients?.length === 1;
   const belowClient = hasOwnClient ? layOutBelowClient(scene.servers.length, width, height) : null;
   const homeLayout =
@@ -107,6 +141,7 @@ export function drawCluster(
     partitionBands,
     frame,
     maxRestingPerLink: !canScroll ? Infinity : layout.shape === 'grid' ? 0 : MAX_RESTING_PER_LINK,
+    boxesClearOfNames,
   };
   const { messages, linkFaults, markPositions } = routeLines(scene.messages, faults, surroundings, earlierMarks);
   const symbols = [
@@ -114,9 +149,10 @@ export function drawCluster(
     ...linkFaults.map(({ crossPosition: crossCenter }) => boxAround(crossCenter, { width: 28, height: 28 })),
   ];
   const marks = messages.flatMap(({ mark }) => mark?.box ?? []);
-  // A label may interrupt the dots in front of a waiting message.
+  const isShortOfRoom = Boolean(boxesClearOfNames?.length);
+  // A label may interrupt the dots in front of a waiting message, and if it has no other place, most of the line behind it.
   const routes = messages.map(({ route, mark, traveledFraction }) =>
-    mark ? routeUpTo(route, traveledFraction).slice(0, -1) : route,
+    mark ? routeUpTo(route, traveledFraction).slice(0, isShortOfRoom ? usualPosition(route) : -1) : route,
   );
   const strays = scene.messages.filter(
     (message) => canScroll && isResting(message) && messages.every((drawn) => drawn.message !== message),
@@ -138,8 +174,10 @@ export function drawCluster(
     const isNarrow = width < (scene.isStepByStep ? MIN_INTERACTIVE_WIDTH_FOR_ALL_LABELS : MIN_WIDTH_FOR_ALL_LABELS);
     const isCrowded = layout.shape === 'grid' || ((isShort || isNarrow) && scene.focus.servers === undefined);
     const lines = role.isOptional && isCrowded ? details : [role, ...details];
-    // The wide ring of Step by step leaves no room beside its outermost servers.
-    const isAtEdge = scene.isStepByStep && Math.abs(layout.positions[server.id - 1]!.x - width / 2) > 0.32 * width;
+    // Neither the wide ring of Step by step nor a narrow picture's triangle leaves room beside its outermost servers.
+    const isAtEdge =
+      (scene.isStepByStep || (isNarrow && scene.servers.length === 3)) &&
+      Math.abs(layout.positions[server.id - 1]!.x - width / 2) > 0.32 * width;
     const request = symbolRequest(
       `S${server.id}`,
       lines,
@@ -161,14 +199,15 @@ export function drawCluster(
     return { ...request, detachedLines: lines.map((line) => ({ ...line, text: `C${id}: ${line.text}` })) };
   });
   const hasDetails = ({ lines }: LabelRequest): boolean => lines.some(({ isOptional }) => !isOptional);
+  const hasLabel = ({ message, mark }: DrawnMessage): boolean =>
+    !mark?.lines.length && needsLabel(message, scene) && !(isShortOfRoom && hasOnlyName(message));
   const requests: readonly LabelRequest[] = [
     ...notes.map((lines) => noteRequest(lines, layout)),
     ...clientRequests,
     ...serverRequests.filter(hasDetails),
-    ...groups(
-      messages.filter(({ message }) => needsLabel(message, scene)),
-      ({ message }) => labelKey(message),
-    ).flatMap(([, group]) => (isNamedOnDemand(group) ? [] : messageRequest(group, scene))),
+    ...groups(messages.filter(hasLabel), ({ message }) => labelKey(message)).flatMap(([, group]) =>
+      isNamedOnDemand(group) ? [] : messageRequest(group, scene),
+    ),
     ...messages
       .filter(({ message, mark }) => mark && message.id === scene.nextMessage)
       .map((drawn) => nextRequest(drawn, layout)),
@@ -182,7 +221,7 @@ export function drawCluster(
   const otherLines = [...partitionBands, ...links.filter(({ isEmphasized }) => isEmphasized)].map(({ a, b }) =>
     pointsAlong(a, b),
   );
-  const labels = placeClusterLabels(requests, {
+  const placed = placeClusterLabels(requests, {
     frame,
     symbols,
     marks,
@@ -192,7 +231,9 @@ export function drawCluster(
       ...messages.filter(({ message, mark }) => message.status === 'inFlight' && !mark).map(glyphOutline),
     ],
     textSize: layout.textSize,
-  }).flatMap((label, i) => (label === null ? [] : { ...label, term: requests[i]!.term ?? 0 }));
+  });
+  const serverLabels = serverRequests.map((request) => placed[requests.indexOf(request)]);
+  const labels = placed.flatMap((label, i) => (label === null ? [] : { ...label, term: requests[i]!.term ?? 0 }));
   const loose = placeLooseButtons(scene.waitingClients ?? [], strays, layout, scene.network.sides, {
     symbols: [...symbols, ...marks, ...labels.map(({ box }) => box)],
     lines: [
@@ -202,7 +243,7 @@ export function drawCluster(
     ],
     idleLinks: links.map(({ a, b }) => pointsAlong(a, b)),
   });
-  return {
+  const drawing = {
     layout,
     surroundings,
     homePositions: homeLayout.positions,
@@ -215,6 +256,11 @@ export function drawCluster(
     linkFaults,
     labels: [...labels, ...loose.hints.map((hint) => ({ ...hint, term: 0 }))],
     height: loose.bottom,
+  };
+  return {
+    drawing,
+    serverLabelBoxes: serverLabels.flatMap((label) => (label ? insetBox(label.box, -LABEL_CLEARANCE) : [])),
+    omittedCount: sum(serverRequests, (request, i) => serverLabels[i]?.omittedCount ?? requiredLines(request).length),
   };
 }
 
@@ -257,13 +303,14 @@ function labelKey(message: SceneMessage): string {
   return [type.endsWith('Response') ? to : from, term, message.onBoard, ...messageLines(message)].join();
 }
 
+const hasOnlyName = (message: SceneMessage): boolean =>
+  message.onBoard === 'waiting' && messageLines(message).length === 1;
+
 const hasButtons = (group: readonly DrawnMessage[]): boolean => group.every(({ mark }) => mark);
 
 /** Beside one of several buttons, a name and a count would seem to be about that one. Each button has a name tag. */
 const isNamedOnDemand = (group: readonly DrawnMessage[]): boolean =>
-  group.length > 1 &&
-  hasButtons(group) &&
-  group.every(({ message }) => message.onBoard === 'waiting' && messageLines(message).length === 1);
+  group.length > 1 && hasButtons(group) && group.every(({ message }) => hasOnlyName(message));
 
 function messageRequest(group: readonly DrawnMessage[], { hasOmittedMessages }: Scene): LabelRequest {
   const messages = group.map(({ message }) => message);

@@ -8,11 +8,11 @@ import type { SceneMessage } from '#scene/messages.ts';
 import type { Scene } from '#scene/types.ts';
 import type { PartitionBand } from '#ui/geometry/partition.ts';
 import { CLIENT_SIZE, type ClusterLayout } from '../geometry/cluster/layout.ts';
-import { markBoxAt, placeMarks, usualPosition } from '../geometry/cluster/marks.ts';
+import { markBoxAt, placeMarks, sizeOfMarkWith, usualPosition } from '../geometry/cluster/marks.ts';
 import { type Disc, findRoutes, pointOnRoute, type Route, routePath, routeUpTo } from '../geometry/cluster/routes.ts';
 import { SERVER_DISC_RADII, serverBox, TERM_BULLET_RADIUS, termBulletOffset } from '../geometry/server.ts';
 import { type Box, boxAround, distance, distanceToSegment, insetBox, type Point } from '#ui/geometry/plane.ts';
-import { endpointNames } from '../parts/message-text.ts';
+import { endpointNames, endsLine, messageLines } from '../parts/message-text.ts';
 import type { LinkFault } from './faults.ts';
 
 export interface DrawnMessage {
@@ -26,7 +26,7 @@ export interface DrawnMessage {
 
 export interface MessageMark {
   readonly box: Box;
-  /** Only a mark that is on no link has text. */
+  /** Empty if the mark is only a glyph. */
   readonly lines: readonly string[];
 }
 
@@ -52,6 +52,8 @@ export interface Surroundings {
   readonly frame: Box;
   /** The most messages that can rest between two servers. Unless it is infinite, one without room is left out too. */
   readonly maxRestingPerLink: number;
+  /** If set, a mark has its message's name where there is room outside these boxes. */
+  readonly boxesClearOfNames: readonly Box[] | null;
 }
 
 type MessageOrLinkFault = SceneMessage | LinkFault;
@@ -72,6 +74,7 @@ const CROSS_FRACTIONS = [0.5, 0.6, 0.4, 0.7, 0.3];
 const MAX_USEFUL_CLEARANCE = 24;
 /** Marks stay this far from the center of a cross. */
 const CROSS_RADIUS = 26;
+const MAX_MARK_LINE_LENGTH = 15;
 
 /** Returns the servers and clients by their names, such as S1 and C1. A ring is a timer or a round button. */
 export function endpointsOf(
@@ -108,9 +111,9 @@ export function routeLines(
   readonly linkFaults: readonly DrawnLinkFault[];
   readonly markPositions: MarkPositions;
 } {
-  const { endpoints, partitionBands, maxRestingPerLink } = surroundings;
-  const surplus = groups(allMessages.filter(isResting), linkOf).flatMap(([, resting]) =>
-    resting.toReversed().slice(maxRestingPerLink),
+  const { endpoints, partitionBands, frame, maxRestingPerLink, boxesClearOfNames } = surroundings;
+  const surplus = groups(allMessages.filter(isResting), linkOf).flatMap(([, onLink]) =>
+    onLink.toReversed().slice(maxRestingPerLink),
   );
   const messages = allMessages.filter(
     (message) => !surplus.includes(message) && endpointNames(message).every((name) => endpoints.has(name)),
@@ -126,9 +129,15 @@ export function routeLines(
   );
   // A message that has waited travels on from the place of its mark.
   const waited = messages.filter(({ onBoard, progress }) => onBoard && progress === null);
-  const positions = placeMarks(
-    waited.map((message) => ({ route: routes.get(message)!, earlierPosition: earlierMarks?.get(keyOf(message)) })),
+  const resting = messages.filter(isResting);
+  const marks = placeMarks(
+    waited.map((message) => ({
+      route: routes.get(message)!,
+      earlierPosition: earlierMarks?.get(keyOf(message)),
+      sizeWithText: boxesClearOfNames && isResting(message) ? sizeOfMarkWith(markLines(message, resting)) : undefined,
+    })),
     [...[...endpoints.values()].flatMap(({ discs }) => discs), ...crosses],
+    { frame, reservedBoxes: boxesClearOfNames ?? [] },
   );
   const markPositions = new Map<string, number>();
   return {
@@ -137,16 +146,28 @@ export function routeLines(
       if (!message.onBoard)
         return { message, route, traveledFraction: traveledFraction(message, route, partitionBands) };
       if (!waited.includes(message)) return { message, route, traveledFraction: 0 };
-      const freePosition = positions[waited.indexOf(message)]!;
-      if (freePosition === null && isResting(message) && Number.isFinite(maxRestingPerLink)) return [];
-      const position = freePosition ?? usualPosition(route);
+      const placed = marks[waited.indexOf(message)];
+      if (!placed && isResting(message) && Number.isFinite(maxRestingPerLink)) return [];
+      const position = placed?.position ?? usualPosition(route);
       markPositions.set(keyOf(message), position);
-      const mark = { box: markBoxAt(route[position]!), lines: [] };
+      const mark = {
+        box: placed?.box ?? markBoxAt(route[position]!),
+        lines: placed?.hasText ? markLines(message, resting) : [],
+      };
       return { message, route, traveledFraction: position / (route.length - 1), ...(isResting(message) && { mark }) };
     }),
     linkFaults,
     markPositions,
   };
+}
+
+/** Messages can wait on one link in both directions, so a mark names its ends. With only one sender, long fields replace them. */
+function markLines(message: SceneMessage, all: readonly SceneMessage[]): readonly string[] {
+  const lines = messageLines(message);
+  const joined = [endsLine(message), ...lines.slice(1)].join(', ');
+  if (joined.length <= MAX_MARK_LINE_LENGTH) return [lines[0]!, joined];
+  const isClear = message.onBoard !== 'delayed' && all.every(({ from }) => from === message.from);
+  return isClear ? lines : [...lines, endsLine(message)];
 }
 
 /** An edit of the steps gives an id to another message. */
