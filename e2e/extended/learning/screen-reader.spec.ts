@@ -47,7 +47,7 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
 
   // The situation and the question are announced.
   const afterPartition = await pressAndListen(['Enter'], /Question\./);
-  expect(afterPartition).toMatch(/A partition separates S1 and S2 from the rest/);
+  expect(afterPartition).toMatch(/A partition splits the cluster into two groups\. .*S1 and S2 can’t reach the rest/);
   expect(afterPartition).toMatch(
     /Which followers no longer receive the heartbeats that reset their election timers\? Select all that apply\./,
   );
@@ -70,7 +70,7 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
   // A correct answer is explained immediately, and the events are still announced.
   expect(afterWrite).toMatch(/Correct\. S1 has no way of knowing/);
 
-  await pressAndListen(['Enter'], /x=9 reaches a majority/);
+  await pressAndListen(['Enter'], /write reaches a majority/);
   // This question is answered by typing a log into a text field.
   const healQuestion = await pressAndListen(['Enter'], /Question\./);
   expect(healQuestion).toMatch(/What will S1’s log be/);

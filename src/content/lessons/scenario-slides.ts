@@ -112,7 +112,11 @@ export function splitAfterFirstSentence(
  * the end of the note. The rest of the note is the caption. If no part of that sentence is short enough, the headline
  * is the title. Dividing a sentence loses its conjunction, so without `mayShorten`, the caption keeps that sentence.
  */
-function splitNote(note: string, title: string, mayShorten: boolean): Pick<SlideContent, 'headline' | 'caption'> {
+export function splitNote(
+  note: string,
+  title: string,
+  mayShorten: boolean,
+): Pick<SlideContent, 'headline' | 'caption'> {
   const sentences = note.split(SENTENCE_BREAK);
   const position = Math.max(
     0,

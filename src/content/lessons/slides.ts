@@ -1,6 +1,7 @@
 /** Lists the slides of a lesson. A step has one slide, and a question adds one for its answer and one for each part. */
 import type { Focus, FocusView } from '#formats/focus.ts';
 import { type LessonPosition, markerOfStep, partsBeforeAnswer, runNameOfStep, startLesson } from './player.ts';
+import { isStepMarker } from './step-marker.ts';
 import type { Lesson, LessonQuestion, RunMarker, SlideComparison, SlideFigureKind } from './types.ts';
 
 /** A lesson counts its steps. In a story, a step is one action, and a slide can have several, so it counts slides. */
@@ -65,6 +66,14 @@ export function positionOfSlide(lesson: Lesson, { step, part, kind }: Slide, fro
 /** Returns the whole text of a step or of its part, which the slide may have shortened. */
 export const fullTextOf = ({ steps }: Lesson, { step, part }: Pick<LessonPosition, 'step' | 'part'>): string =>
   part === undefined ? steps[step]!.text : steps[step]!.question!.parts![part]!.text;
+
+/** Returns the text for a place that lacks the headline. A lesson's text relies on it, whereas a story's note is whole. */
+export function standaloneTextOf(lesson: Lesson, position: Pick<LessonPosition, 'step' | 'part'>): string {
+  const { id, slide, task } = lesson.steps[position.step]!;
+  const text = fullTextOf(lesson, position);
+  if (!slide || task || isStepMarker(id) || slide.headline === lesson.title) return text;
+  return `${slide.headline.replace(/[^?]$/, '$&.')} ${text}`.trim();
+}
 
 function slidesOfStep(lesson: Lesson, step: number): readonly Slide[] {
   const { text, slide: content, question = null } = lesson.steps[step]!;

@@ -5,3 +5,6 @@ import type { RunMarker } from './types.ts';
  * clash with the labels that authors give to steps, because those contain no spaces.
  */
 export const stepMarker = (step: number): RunMarker => `step ${step + 1}`;
+
+/** The steps of a story have their markers as ids. */
+export const isStepMarker = (id: string): boolean => id.startsWith('step ');

@@ -122,7 +122,7 @@ test.each(TASKS_BEFORE_A_SLIDE)(
       const moves = randomMoves(game, count, random);
       return game.play(moves).isSolved ? moves : game.solve(moves);
     });
-    const { lesson, step, slides } = STEPS[index + 1]!;
+    const { lesson, slides } = STEPS[index + 1]!;
     const { runName, marker, runChangeNotice } = slides[0]!;
     const shownState = stateOf(playLessonRuns(lesson).get(runName)!.worldAt(marker));
     for (const solution of solutions) {
@@ -130,9 +130,6 @@ test.each(TASKS_BEFORE_A_SLIDE)(
       expect(isSolved).toBe(true);
       if (stateOf(history.world) === shownState) continue;
       expect(runChangeNotice, solution.join(' ')).not.toBe('');
-      expect(step.text, solution.join(' ')).toMatch(
-        /^(In this (new example|\w+-server cluster)|In the paper|Back (in|after))\b/,
-      );
     }
   },
 );

@@ -96,7 +96,7 @@ export interface LessonStep {
   readonly id: string;
   /** The ids of this lesson's removed steps whose point this step now teaches. */
   readonly formerIds?: readonly string[];
-  /** Mentions of servers (S3), terms (term 4) and the ids of Raft rules get special formatting. */
+  /** Adds to the slide's headline, and doesn't repeat it. Servers (S3), terms (term 4) and the ids of Raft rules get special formatting. */
   readonly text: string;
   /** Says what a story will show. The caption of `slide` ends with it, and `text` doesn't have it. */
   readonly introduction?: string;

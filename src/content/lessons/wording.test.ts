@@ -4,6 +4,8 @@ import { SCENARIO_LIBRARY } from '../scenarios/index.ts';
 import { proseToPlainText, RULE_ID } from '#formats/prose.ts';
 import { parseValidScenario } from '#formats/scenario/testing/scenarios.ts';
 import { sentencesIn } from '../testing/general-statements.ts';
+import { repeatsHeadline } from '../testing/repeats.ts';
+import { slidesOf } from './slides.ts';
 import { LESSONS, type LessonStep, SYLLABUS_TOPICS, tour } from './index.ts';
 import { QUIZ } from '../quiz/index.ts';
 import { DEMONSTRATION_CAPTIONS } from '../quiz/demonstration-captions.ts';
@@ -77,4 +79,26 @@ test('every lesson cites a section of the paper or the dissertation in text that
   // The feedback for wrong answers and the notes for teachers don't count, because a reader can finish without them.
   const citesSection = ({ text, question }: LessonStep): boolean => /§\d/.test(`${text} ${question?.because ?? ''}`);
   expect(LESSONS.filter(({ steps }) => !steps.some(citesSection)).map(({ id }) => id)).toEqual([]);
+});
+
+test.each([
+  ['S1, the leader, has crashed', 'S1, the leader, has crashed.', true],
+  ['S5 restarts with an empty log', 'S5 restarts, and its log is still empty. No writes follow.', true],
+  ['The partition heals', 'S1 is still the leader. The partition heals.', true],
+  ['S1, the leader, has crashed', 'The followers no longer receive S1’s heartbeats.', false],
+  ['S5 restarts with an empty log', 'S4 has the same log as S1.', false],
+])('under the headline “%s”, “%s” is a repeat: %s', (headline, text, isRepeat) =>
+  expect(repeatsHeadline(headline, text)).toBe(isRepeat),
+);
+
+test('no step or answer repeats its headline, or the notice that it shows another run', () => {
+  const repeats = [...LESSONS, tour].flatMap((lesson) =>
+    slidesOf(lesson).flatMap(({ step, kind, headline, runChangeNotice }) => {
+      const { id, text, question, task } = lesson.steps[step]!;
+      const shownText = kind === 'answer' ? question!.because : text;
+      const repeatsNotice = runChangeNotice !== '' && /^Back (?:in|after|to)\b|\bnew example\b/.test(shownText);
+      return repeatsNotice || repeatsHeadline(task?.instruction ?? headline, shownText) ? `${lesson.id}/${id}` : [];
+    }),
+  );
+  expect(repeats).toEqual([]);
 });

@@ -2,7 +2,7 @@
 import { type AnswerOption, optionText } from '#formats/multiple-choice.ts';
 import { withServerNames } from '#formats/server-names.ts';
 import { pollChoicesFor } from '#content/lessons/poll-choices.ts';
-import { fullTextOf, slideAt, slidesOf, stepNoun } from '#content/lessons/slides.ts';
+import { fullTextOf, slideAt, slidesOf, standaloneTextOf, stepNoun } from '#content/lessons/slides.ts';
 import type { LessonQuestion, LessonTask } from '#content/lessons/types.ts';
 import { formatClock } from '#narration/core/numbers.ts';
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
@@ -60,7 +60,9 @@ function notesOfLesson(openLesson: OpenLesson, serverCount: number, nextLessonTi
     step: stepIndex + 1,
     stepCount: lesson.steps.length,
     stepNoun: stepNoun(lesson),
-    text: [step && fullTextOf(lesson, slideAt(lesson, position)), ...taskNotes(step?.task)].filter(Boolean).join('\n'),
+    text: [step && standaloneTextOf(lesson, slideAt(lesson, position)), ...taskNotes(step?.task)]
+      .filter(Boolean)
+      .join('\n'),
     phase,
 
     stepNotes: [step?.speakerNotes, step?.more].filter(Boolean).join(' '),
@@ -106,7 +108,8 @@ function upNextNotes(
   if (slide.part !== undefined && nextSlide?.kind === 'answer')
     return { nextStepText: presentationText.nextAnswer(nextSlide.caption), nextQuestion: '' };
   const nextStep = phase === 'ended' ? undefined : lesson.steps[step + 1];
-  if (nextStep) return { nextStepText: nextStep.text, nextQuestion: nextStep.question?.text ?? '' };
+  if (nextStep)
+    return { nextStepText: standaloneTextOf(lesson, { step: step + 1 }), nextQuestion: nextStep.question?.text ?? '' };
   if (!parentPlan && isFromScenario) return { nextStepText: presentationText.endOfScenario, nextQuestion: '' };
   if (!parentPlan)
     return {

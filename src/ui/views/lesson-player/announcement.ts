@@ -1,5 +1,5 @@
 /** What a screen reader says when a lesson's step or phase changes. */
-import { fullTextOf } from '#content/lessons/slides.ts';
+import { fullTextOf, standaloneTextOf } from '#content/lessons/slides.ts';
 import type { LessonAnswer, LessonStep } from '#content/lessons/types.ts';
 import { optionText } from '#formats/multiple-choice.ts';
 import { answerText, correctAnswerText, feedbackText } from '#ui/components/question/answers.ts';
@@ -24,21 +24,21 @@ const letteredList = (options: readonly { readonly text: string; readonly detail
 const withPeriod = (text: string): string => (text.endsWith('.') ? text : `${text}.`);
 
 export function lessonAnnouncement(openLesson: OpenLesson): string {
-  const { position, grade, answerDraft } = openLesson;
-  const step = shownStepOf(openLesson);
-  const { question } = step;
+  const { lesson, position, grade, answerDraft } = openLesson;
+  const { question } = currentLessonStep(openLesson);
+  const text = standaloneTextOf(lesson, position);
   switch (position.phase) {
     case 'movingToStep':
       return '';
     case 'reading':
     case 'doingTask':
-      return step.text;
+      return text;
     case 'asking': {
       // Selecting an answer in the picture doesn't move the focus, so the selection must be announced.
       if (question && answerDraft !== null && SELECTABLE_ANSWER_KINDS.has(answerDraft.kind))
         return `${lessonPlayerText.chosen}: ${answerText(answerDraft, question)}.`;
       const options = question?.prompt.kind === 'choice' ? letteredList(question.prompt.answers) : '';
-      return `${lessonPlayerText.question}. ${step.text} ${question?.text ?? ''} ${options}`;
+      return `${lessonPlayerText.question}. ${text} ${question?.text ?? ''} ${options}`;
     }
     case 'playingOutcome':
       return lessonPlayerText.playingOutcome;

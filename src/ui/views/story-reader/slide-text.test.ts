@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
-import { lessonFromQuestion } from '#content/lessons/from-scenario.ts';
+import { lessonFromQuestion, lessonFromScenario } from '#content/lessons/from-scenario.ts';
 import { splitAfterFirstSentence } from '#content/lessons/scenario-slides.ts';
 import { slidesOf } from '#content/lessons/slides.ts';
 import type { Lesson } from '#content/lessons/types.ts';
+import { REAL_BUGS } from '#content/real-bugs/index.ts';
+import { SCENARIO_LIBRARY } from '#content/scenarios/index.ts';
+import { repeatsHeadline } from '#content/testing/repeats.ts';
 import { defaultRun } from '#sim/index.ts';
+import { loadRun } from '#ui/components/slide/testing/lesson-scenes.ts';
 import { readerTextOf } from './slide-text.ts';
 
 function lessonWith(note: string, title: string): Lesson {
@@ -23,9 +27,21 @@ test('the first sentence is the headline, even if a projected slide has no room 
   expect(textOf(`${LONG}. That is unsafe.`)).toEqual({ headline: LONG, caption: 'That is unsafe.' });
 });
 
-test('a headline from a later sentence leaves the note in its order', () => {
-  const note = 'S5 loses term 2. S5 then wins term 3.';
-  expect(textOf(note)).toEqual({ headline: 'S5 then wins term 3', caption: note });
+test('a headline from a later sentence is not repeated', () =>
+  expect(textOf('S5 has lost term 2. S5 wins term 3.')).toEqual({
+    headline: 'S5 wins term 3',
+    caption: 'S5 has lost term 2.',
+  }));
+
+test('no slide of a built-in story repeats its headline', { tags: ['slow'] }, async () => {
+  const repeats: string[] = [];
+  for (const { name, text } of [...SCENARIO_LIBRARY, ...REAL_BUGS]) {
+    const scenario = (await loadRun({ text }))!;
+    const lesson = lessonFromScenario(scenario, text, scenario.result)!;
+    for (const { headline, caption } of slidesOf(lesson).map((slide) => readerTextOf(lesson, slide)))
+      if (repeatsHeadline(headline, caption)) repeats.push(`${name}: ${headline}`);
+  }
+  expect(repeats).toEqual([]);
 });
 
 test('a sentence that is too long for any headline stays whole, under a heading', () => {
@@ -39,7 +55,7 @@ test('a note loses its rule ids, which the reader can’t open', () =>
 
 test.each([
   ['S1 wins. It has two votes.', 'It has two votes.'],
-  ['S2 votes. S1 wins.', 'S2 votes. S1 wins.'],
+  ['S2 votes. S1 wins.', 'S2 votes.'],
   ['S1 wins again.', 'S1 wins again.'],
 ])('an answer under the headline “S1 wins” tells the notes “%s” as “%s”', (speakerNotes, caption) => {
   const lesson = lessonWith('S1 asks.', 'A story');

@@ -1,4 +1,4 @@
-import { splitAfterFirstSentence } from '#content/lessons/scenario-slides.ts';
+import { splitAfterFirstSentence, splitNote } from '#content/lessons/scenario-slides.ts';
 import { fullTextOf, type Slide } from '#content/lessons/slides.ts';
 import type { Lesson } from '#content/lessons/types.ts';
 import { withoutRuleIds } from '#formats/prose.ts';
@@ -14,13 +14,14 @@ export function readerTextOf(lesson: Lesson, slide: Slide): Pick<Slide, 'headlin
   // An answer's slide stands for the note of its moment, which a presenter tells aloud.
   if (kind === 'answer') {
     const notes = withoutRuleIds(speakerNotes);
-    return { headline, caption: notes.startsWith(`${headline}.`) ? notes.slice(headline.length + 1).trim() : notes };
+    if (notes.startsWith(`${headline}.`)) return { headline, caption: notes.slice(headline.length + 1).trim() };
+    const split = splitNote(notes, title, /* mayShorten */ true);
+    return { headline, caption: split.headline === headline ? split.caption : notes };
   }
   const note = withoutRuleIds(`${fullTextOf(lesson, slide)} ${slide.part === undefined ? introduction : ''}`.trim());
   if (headline === title && !slide.hasOwnHeadline)
     return note === '' && question
       ? { headline: question.text, caption: '' }
       : splitAfterFirstSentence(note, title || `Slide ${slide.step + 1}`, MAX_HEADLINE_LENGTH);
-  // The headline describes the picture. If it is a later sentence, only the whole note has the events in their order.
-  return { headline, caption: note.indexOf(headline) > 0 && question === null ? note : withoutRuleIds(caption) };
+  return { headline, caption: withoutRuleIds(caption) };
 }

@@ -28,7 +28,7 @@ export const checkQuorumLesson: Lesson = {
     {
       id: 'two-leaders',
       startMarker: 's4-leads',
-      text: 'The other servers stop receiving heartbeats, and S4 wins term 2 without S1’s knowledge. This run has CheckQuorum turned on (dissertation §6.2): once per election timeout, a leader checks whether a majority of the cluster has replied to its AppendEntries RPCs.',
+      text: 'The other servers stopped receiving heartbeats. This run has CheckQuorum turned on (dissertation §6.2): once per election timeout, a leader checks whether a majority of the cluster has replied to its AppendEntries RPCs.',
       slide: {
         headline: 'S4 wins term 2 without S1’s knowledge',
         caption: 'With CheckQuorum, a leader checks once per election timeout whether a majority has replied.',
@@ -75,7 +75,7 @@ export const checkQuorumLesson: Lesson = {
     },
     {
       id: 'next-write',
-      text: 'When S1 stepped down, it told its client that the outcome of x=1 is unknown. The client is about to write y=2 and will try S1 first again.',
+      text: 'When S1 stepped down, it told its client that the outcome of x=1 is unknown. The client still tries S1 first.',
       slide: {
         headline: 'A client is about to send y=2 to S1',
         caption: 'S1 has stepped down and has reported that the outcome of x=1 is unknown.',

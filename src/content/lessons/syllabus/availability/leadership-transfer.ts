@@ -32,7 +32,7 @@ export const leadershipTransfer: Lesson = {
     {
       id: 'maintenance',
       startMarker: 'asked',
-      text: 'Leadership transfer lets a leader pass its role to a chosen server, called the target (dissertation §3.10). S1 needs to be shut down for an upgrade, so it has been asked to transfer leadership to S2. S2 was briefly isolated and is missing two entries. A client is about to send the write z=3 to S1.',
+      text: 'Leadership transfer lets a leader pass its role to a chosen server, the target (dissertation §3.10). S1 must be shut down for an upgrade. S2 is missing two entries. A client is about to send z=3 to S1.',
       slide: {
         headline: 'S1 is asked to transfer leadership to S2',
         caption: 'S2, the target, is missing two entries. A client is about to send z=3 to S1.',
@@ -84,7 +84,7 @@ export const leadershipTransfer: Lesson = {
     {
       id: 'short-gap',
       startMarker: 's2-leads',
-      text: 'S1 remained the leader until S2’s RequestVote arrived with a higher term. S2 then won term 2. The cluster had no leader for about 10 ms, the time that it took for the votes to reach S2.',
+      text: 'S1 remained the leader until S2’s RequestVote arrived with a higher term. S2 then won term 2 as soon as the votes reached it.',
       slide: {
         headline: 'The transfer leaves no leader for about 10 ms',
         caption:
@@ -103,7 +103,7 @@ export const leadershipTransfer: Lesson = {
       id: 'long-gap',
       startMarker: 's2-crashes',
       jumpsToStartMarker: true,
-      text: 'For comparison, the new leader, S2, now crashes. This time, no server receives TimeoutNow.',
+      text: 'This time, S2 stops without warning, so no server receives TimeoutNow.',
       slide: {
         headline: 'For comparison, the new leader crashes',
         caption: 'This time, no server receives TimeoutNow.',
@@ -144,7 +144,7 @@ export const leadershipTransfer: Lesson = {
       run: 'crashed',
       startMarker: 's2-crashes',
       jumpsToStartMarker: true,
-      text: 'In this run, S1 is again asked to transfer leadership to S2, so it stops accepting writes. This time, S2 crashes before TimeoutNow arrives.',
+      text: 'In this run, S1 is again asked to transfer leadership to S2, so it stops accepting writes.',
       slide: {
         headline: 'The target crashes before TimeoutNow arrives',
         caption: 'S1 was asked to transfer leadership to S2, so it has stopped accepting writes.',
@@ -235,7 +235,7 @@ export const leadershipTransfer: Lesson = {
       run: 'main',
       startMarker: 's2-leads',
       jumpsToStartMarker: true,
-      text: 'To transfer leadership, the leader stops accepting writes, brings the target’s log up to date and sends TimeoutNow (dissertation §3.10). The target’s RequestVote carries a flag that exempts it from leader stickiness (dissertation §4.2.3, LT-3). A transfer therefore takes a few messages instead of an election timeout.',
+      text: 'To transfer leadership, the leader stops accepting writes, brings the target’s log up to date and sends TimeoutNow (dissertation §3.10). The target’s RequestVote carries a flag that exempts it from leader stickiness (dissertation §4.2.3, LT-3).',
       slide: {
         headline: 'A transfer takes a few messages, not a timeout',
         caption:

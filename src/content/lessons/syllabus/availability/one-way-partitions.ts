@@ -54,7 +54,7 @@ export const oneWayPartitions: Lesson = {
       run: 'checkQuorumOnly',
       startMarker: 's3-leads',
       jumpsToStartMarker: true,
-      text: 'In this five-server cluster, CheckQuorum is on (dissertation §6.2), but PreVote is off. No message reaches S1, so it has stepped down, and S3 has won term 2. S1’s own messages still get through.',
+      text: 'These five servers use CheckQuorum (dissertation §6.2), but not PreVote. No message reaches S1, but its own messages still get through. S3 leads term 2.',
       slide: {
         headline: 'With CheckQuorum, S1 steps down and S3 takes over',
         caption:
@@ -181,7 +181,7 @@ export const oneWayPartitions: Lesson = {
       id: 'peace',
       startMarker: 'peace',
       jumpsToStartMarker: true,
-      text: 'When the partition heals, S1 accepts S3’s next heartbeat and becomes a follower in term 2. S3 remains the leader, and no election is needed.',
+      text: 'S1 accepts S3’s next heartbeat and becomes a follower in term 2. S3 remains the leader, and no election is needed.',
       slide: {
         headline: 'After the partition heals, S1 simply follows S3',
         caption: 'S1 accepts S3’s next heartbeat and becomes a follower in term 2. No election is needed.',

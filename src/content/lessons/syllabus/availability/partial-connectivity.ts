@@ -24,7 +24,7 @@ export const partialConnectivity: Lesson = {
     {
       id: 'five-links',
       startMarker: 'commits',
-      text: 'With partial connectivity, some pairs of servers can communicate and other pairs cannot. In this cluster, five of the ten links are down. S3, the leader of term 1, can still reach a majority, so x=1 has just been committed. S4 can reach only S2.',
+      text: 'With partial connectivity, some pairs of servers can communicate and other pairs cannot. S3, the leader of term 1, can still reach a majority, so x=1 has just been committed. S4 can reach only S2.',
       slide: {
         headline: 'Five of the ten links are down',
         caption:
@@ -36,7 +36,7 @@ export const partialConnectivity: Lesson = {
     {
       id: 'term-2',
       startMarker: 's4-asks',
-      text: 'S4 receives no heartbeats, so it times out and starts an election for term 2. S4’s RequestVote cannot reach the leader, S3.',
+      text: 'S4 receives no heartbeats, and its RequestVote cannot reach the leader, S3.',
       slide: {
         headline: 'S4 times out and starts an election for term 2',
         caption: 'S4 receives no heartbeats, and its link to the leader, S3, is down.',
@@ -78,7 +78,7 @@ export const partialConnectivity: Lesson = {
     {
       id: 'next-leader',
       startMarker: 's2-leads',
-      text: 'S2 wins the election for term 3. S2 has working links to S1, S3 and S4.',
+      text: 'S2 has working links to S1, S3 and S4.',
       slide: {
         headline: 'S2 wins term 3',
         caption: 'S2 has working links to S1, S3 and S4.',
@@ -150,7 +150,7 @@ export const partialConnectivity: Lesson = {
       run: 'preVoteOnly',
       startMarker: 's2-alone',
       jumpsToStartMarker: true,
-      text: 'Now consider a different failure, with PreVote turned on. S5 is down, and the leader, S4, can reach only S2, so no new entry can be committed. S1, S2 and S3 can all reach each other. S1 is about to time out and send PreVote requests.',
+      text: 'S5 is down, and the leader, S4, has no majority, so no new entry can be committed. S1, S2 and S3 can all reach each other. S1 is about to time out and send PreVote requests.',
       slide: {
         headline: 'With PreVote on, the leader can reach only S2',
         caption: 'S5 is down. S1, S2 and S3 can reach each other, and S1 is about to request pre-votes.',

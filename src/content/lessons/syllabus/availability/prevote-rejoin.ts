@@ -21,7 +21,7 @@ export const preVoteRejoin: Lesson = {
     {
       id: 'cut-off',
       startMarker: 's5-misses',
-      text: 'S1 is the leader of term 1, and a network partition has isolated S5. The write x=1 is committed, and the other four servers have stored it.',
+      text: 'S1 is the leader of term 1. The write x=1 is committed, and the other four servers have stored it.',
       slide: {
         headline: 'A partition isolates S5',
         caption:
@@ -44,7 +44,7 @@ export const preVoteRejoin: Lesson = {
       id: 'term-17',
       startMarker: 'term-17',
       jumpsToStartMarker: true,
-      text: 'S5 starts a new election after every timeout, and each election increments its term. About three and a half seconds later, S5 has started 16 elections and is in term 17. The other four servers are still in term 1.',
+      text: 'About three and a half seconds later, S5 has started 16 elections and is in term 17. The other four servers are still in term 1.',
       slide: {
         headline: 'Every timeout increments S5’s term',
         caption: 'S5 has started 16 elections and is in term 17. S1 and the other servers are still in term 1.',
@@ -55,7 +55,7 @@ export const preVoteRejoin: Lesson = {
     {
       id: 'comes-back',
       startMarker: 'healed',
-      text: 'The partition has healed, so S1’s next heartbeat will reach S5.',
+      text: 'S1’s next heartbeat will reach S5.',
       slide: {
         headline: 'The partition heals, and S5 is in term 17',
         caption: 'S1 is still the leader of term 1.',
@@ -109,7 +109,7 @@ export const preVoteRejoin: Lesson = {
     },
     {
       id: 'who-can-win',
-      text: 'The cluster now has no leader. S1, S2, S3 and S4 have x=1 in their logs, and S5’s log is empty.',
+      text: 'S1, S2, S3 and S4 have x=1 in their logs, and S5’s log is empty.',
       slide: {
         headline: 'The cluster has no leader',
         caption: 'S5’s log is empty, and the other four servers have x=1.',
@@ -167,7 +167,7 @@ export const preVoteRejoin: Lesson = {
       run: 'withPreVote',
       startMarker: 's5-misses',
       jumpsToStartMarker: true,
-      text: 'PreVote is designed to prevent this disruption (dissertation §9.6). When a server times out, it first sends PreVote requests to ask whether the other servers would vote for it. The server increments its term and starts a real election only if a majority grants a pre-vote. A server denies the pre-vote if it has recently heard from a leader, or if the requester’s log is less up-to-date than its own. In this run, PreVote is turned on, and S5 is isolated again.',
+      text: 'PreVote is designed to prevent this disruption (dissertation §9.6). When a server times out, it first sends PreVote requests to ask whether the other servers would vote for it. The server increments its term and starts a real election only if a majority grants a pre-vote. A server denies the pre-vote if it has recently heard from a leader, or if the requester’s log is less up-to-date than its own.',
       slide: {
         headline: 'With PreVote, S5 is isolated again',
         caption:

@@ -21,9 +21,8 @@ export const followerReads: Lesson = {
       id: 'any',
       startMarker: 'reads-2',
       text:
-        'To spread the load, this run lets any server serve reads from its own state machine. No server has ' +
-        'failed, but the link from S1 to S3 is slow. The write x=2 has completed, and C1 has just read the value ' +
-        '2 from S1.',
+        'To spread the load, each server answers from its own state machine. No server has failed, but the link ' +
+        'from S1 to S3 is slow. The write x=2 has completed, and C1 has just read the value 2 from S1.',
       slide: {
         headline: 'Any server may serve reads in this run',
         caption: 'The write x=2 has completed, and C1 has just read 2 from S1.',

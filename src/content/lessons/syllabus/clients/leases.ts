@@ -33,7 +33,7 @@ export const leases: Lesson = {
       text:
         'With leader stickiness, a follower ignores RequestVote for 150 ms after each heartbeat. Once a majority ' +
         'acknowledges a heartbeat, the leader holds a lease: a period in which it expects no other leader to be ' +
-        'elected (LL-1). S1 has just renewed its lease and is now partitioned. All clocks are accurate.',
+        'elected (LL-1). All clocks are accurate.',
       slide: {
         headline: 'S1 is partitioned just after renewing its lease',
         caption:
@@ -94,8 +94,8 @@ export const leases: Lesson = {
       startMarker: 'x-is-2',
       jumpsToStartMarker: true,
       text:
-        'This run has the same partition, but S1’s clock has been running at a quarter of normal speed since the ' +
-        'partition began. About 240 ms have passed, and the write x=2 has completed on S3.',
+        'This run has the same partition, and S1’s clock has been slow since it began. About 240 ms have passed, ' +
+        'and the write x=2 has completed on S3.',
       slide: {
         headline: 'S1’s clock runs at a quarter of normal speed',
         caption: 'S1’s clock has been slow since the partition began.',
@@ -190,8 +190,8 @@ export const leases: Lesson = {
       startMarker: 'campaigns',
       jumpsToStartMarker: true,
       text:
-        'In this run, every clock is accurate, but S1 uses a lease even though leader stickiness is turned off. ' +
-        'S2’s reply has just renewed the lease. S3 has lost its link to S1 and starts an election.',
+        'In this run, every clock is accurate. S2’s reply has just renewed the lease. S3 has lost its link to S1 ' +
+        'and starts an election.',
       slide: {
         headline: 'S1 uses a lease without leader stickiness',
         caption: 'All clocks are accurate. S3 has lost its link to S1 and starts an election.',
@@ -227,8 +227,8 @@ export const leases: Lesson = {
         hint: 'Do the rules in Figure 2 of the paper give S2 any reason to deny its vote?',
         playUntilMarker: 's3-leads',
         because:
-          'S3 is elected while S1’s lease is still valid. A lease is unsafe without leader stickiness, because ' +
-          'nothing stops the followers from voting for a new leader (LL-2).',
+          'A lease is unsafe without leader stickiness, because nothing stops the followers from voting for a new ' +
+          'leader (LL-2).',
         answerSlide: {
           headline: 'S3 is elected while S1’s lease is still valid',
           caption: 'Without leader stickiness, nothing stops S2 from voting for S3.',
@@ -244,7 +244,7 @@ export const leases: Lesson = {
     {
       id: 'no-drift',
       startMarker: 'stale',
-      text: 'C2 writes x=2 through S3, and C1 then reads the value 1 from S1. This stale read occurred without any clock drift.',
+      text: 'C2 writes x=2 through S3, and C1 then reads the value 1 from S1.',
       slide: {
         headline: 'A stale read occurs without any clock drift',
         caption: 'C2 writes x=2 through S3. S1 still holds its lease, so it returns the old value to C1.',

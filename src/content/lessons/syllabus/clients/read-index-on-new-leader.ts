@@ -65,7 +65,7 @@ export const readIndexOnNewLeader: Lesson = {
       formerIds: ['elected'],
       run: 'task',
       startMarker: 'end',
-      text: 'In this new example, a new leader uses its commitIndex as the readIndex immediately. It still confirms its leadership with a majority, and any reply in its term counts, even a rejection.',
+      text: 'Here, a new leader uses its commitIndex as the readIndex immediately. It still confirms its leadership with a majority, and any reply in its term counts, even a rejection.',
       slide: {
         headline: 'What if a new leader did not wait?',
         caption:
@@ -95,10 +95,10 @@ export const readIndexOnNewLeader: Lesson = {
       jumpsToStartMarker: true,
       startMarker: 'fresh',
       text:
-        'Back in the first run, C1’s read returns 2. With ReadIndex, a leader waits for three things (dissertation §6.4): an entry from ' +
-        'its own term must be committed (RI-1), a majority must acknowledge its heartbeats (RI-3), and ' +
-        'lastApplied must reach the readIndex (RI-4). The no-op entry satisfies the first condition even if no ' +
-        'client writes anything.',
+        'C1’s read returns 2. With ReadIndex, a leader waits for three things (dissertation §6.4): an entry from ' +
+        'its own term must be committed (RI-1), a majority must acknowledge its heartbeats (RI-3), and lastApplied ' +
+        'must reach the readIndex (RI-4). The no-op entry satisfies the first condition even if no client writes ' +
+        'anything.',
       slide: {
         headline: 'The read waits for a commit and then for a majority',
         caption:

@@ -78,10 +78,9 @@ export const readIndexLesson: Lesson = {
       startMarker: 'noted', // S1 has just recorded the readIndex.
       jumpsToStartMarker: true,
       text:
-        'ReadIndex is a cheaper way to serve linearizable reads (dissertation §6.4). C1’s read has just reached ' +
-        'S1, which records its current commitIndex as the readIndex (RI-2) and sends a round of heartbeats. If a ' +
-        'majority acknowledges those heartbeats, S1 knows that no newer leader existed when the read arrived ' +
-        '(RI-3).',
+        'ReadIndex is a cheaper way to serve linearizable reads (dissertation §6.4). S1 records its commitIndex as ' +
+        'the readIndex of C1’s read (RI-2). If a majority acknowledges the heartbeats, no newer leader existed ' +
+        'when the read arrived (RI-3).',
       slide: {
         headline: 'With ReadIndex, S1 first sends heartbeats',
         caption:
@@ -127,7 +126,7 @@ export const readIndexLesson: Lesson = {
     },
     {
       id: 'cost',
-      text: 'C2 now reads x from S3, whose log has four entries.',
+      text: 'S3’s log has four entries.',
       slide: {
         headline: 'C2 reads x from S3 with ReadIndex',
         caption: 'S3’s log has four entries.',
@@ -153,8 +152,8 @@ export const readIndexLesson: Lesson = {
         hint: 'Does a heartbeat carry any entries?',
         playUntilMarker: 'served',
         because:
-          'ReadIndex costs one round of heartbeats and adds no log entry. S3 has already applied every entry up to ' +
-          'the readIndex (RI-4), so it returns 2 as soon as a majority replies.',
+          'S3 appends nothing for the read. It has already applied every entry up to the readIndex (RI-4), so it ' +
+          'returns 2 as soon as a majority replies to one round of heartbeats.',
         answerSlide: {
           headline: 'ReadIndex costs heartbeats, but no log entry',
           caption: 'S3 returns 2 as soon as a majority has replied.',
@@ -171,8 +170,8 @@ export const readIndexLesson: Lesson = {
       id: 'healed',
       startMarker: 'fresh',
       text:
-        'The partition heals. S1 steps down and redirects C1 to S3, which returns 2. C1 had to wait a long time, ' +
-        'but the history is linearizable.',
+        'S1 steps down and redirects C1 to S3, which returns 2. C1 had to wait a long time, but the history is ' +
+        'linearizable.',
       slide: {
         headline: 'After the partition heals, C1 gets the latest value',
         caption: 'S1 steps down and redirects C1 to S3. C1 had to wait a long time, but the history is linearizable.',
@@ -225,9 +224,8 @@ export const readIndexLesson: Lesson = {
       startMarker: 'served',
       jumpsToStartMarker: true,
       text:
-        'In both read modes, the leader must hear from a majority after the read arrives (§8). Replies to earlier ' +
-        'heartbeats are not enough, because a new leader may have been elected since then. Neither read mode ' +
-        'depends on clocks.',
+        'This holds in both read modes (§8). Replies to heartbeats from before the read arrived are not enough, ' +
+        'because a new leader may have been elected since then. Neither read mode depends on clocks.',
       slide: {
         headline: 'The leader must hear from a majority after the read',
         caption:

@@ -36,8 +36,8 @@ export const retriesAndSessions: Lesson = {
       id: 'lost',
       startMarker: 'lost',
       text:
-        'The value of x was 0, and client C1 sent S1 the command x+1, which increments x. S1 executed the ' +
-        'command, but its response was lost. To C1, a lost response looks exactly like a lost request.',
+        'The value of x was 0, and client C1 sent S1 the command x+1, which increments x. To C1, a lost response ' +
+        'looks exactly like a lost request.',
       slide: {
         headline: 'S1 executes x+1, but the response is lost',
         caption: 'The value of x was 0. To C1, a lost response looks exactly like a lost request.',
@@ -54,7 +54,7 @@ export const retriesAndSessions: Lesson = {
     {
       id: 'retry',
       startMarker: 's2-leads',
-      text: 'S1 has crashed, and S2 is the new leader. C1 is about to time out and retry the command x+1.',
+      text: 'S1 has crashed, and S2 is the new leader. C1 still has no response, so it will time out.',
       slide: {
         headline: 'C1 is about to retry x+1',
         caption: 'S1 has crashed, and S2 is the new leader.',
@@ -186,8 +186,8 @@ export const retriesAndSessions: Lesson = {
       startMarker: 'once',
       jumpsToStartMarker: true,
       text:
-        'Sessions are part of the state machine, so a snapshot includes them (CL-6). In this run, S3 received a ' +
-        'snapshot instead of the original x+1 entry, and it still recognized the retry as a duplicate.',
+        'Sessions are part of the state machine (CL-6). In this run, S3 received a snapshot instead of the ' +
+        'original x+1 entry, and it still recognized the retry as a duplicate.',
       slide: {
         headline: 'A snapshot includes the sessions',
         caption:
@@ -203,8 +203,7 @@ export const retriesAndSessions: Lesson = {
       jumpsToStartMarker: true,
       text:
         'Sessions use memory, so old sessions eventually expire (CL-5). In this run, the servers have room for a ' +
-        'single session. The response to C1 has been lost again, and C2’s new session has since evicted C1’s ' +
-        'session.',
+        'single session. The response to C1 has been lost again.',
       slide: {
         headline: 'C2’s new session has evicted C1’s session',
         caption: 'The servers have room for a single session. The response to C1 was lost.',

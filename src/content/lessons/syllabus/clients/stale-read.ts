@@ -87,8 +87,8 @@ export const staleRead: Lesson = {
       id: 'cut',
       startMarker: 'writes-5',
       text:
-        'A network partition now separates S1 and S2 from the other three servers. The clients can still reach ' +
-        'every server, and C1 sends the write x=5 to S1.',
+        'S1 and S2 are now cut off from the other three servers. The clients can still reach every server, so x=5 ' +
+        'arrives at S1.',
       slide: {
         headline: 'C1 sends a write to the partitioned leader',
         caption:
@@ -164,8 +164,7 @@ export const staleRead: Lesson = {
       id: 'no-order',
       text:
         'The bar for the write x=2 ends before the bar for C1’s read begins. Wherever you place the two ' +
-        'linearization points, the read comes after the write, so it must not return 1. This history is not ' +
-        'linearizable.',
+        'linearization points, the read comes after the write, so it must not return 1.',
       slide: {
         headline: 'This history is not linearizable',
         caption:
@@ -176,7 +175,7 @@ export const staleRead: Lesson = {
     },
     {
       id: 'properties',
-      text: 'C1 has received a stale value. Next, the partition will heal and S1 will learn about term 2.',
+      text: 'Next, the partition will heal and S1 will learn about term 2.',
       slide: {
         headline: 'C1 has received a stale value from S1',
         caption: 'Next, the partition heals and S1 learns about term 2.',
@@ -246,9 +245,9 @@ export const staleRead: Lesson = {
       startMarker: 'stale',
       jumpsToStartMarker: true,
       text:
-        'Linearizability requires a read to reflect every write that completed before the read began. A leader ' +
-        'may have been replaced without knowing it, so it is not safe for a leader to serve reads from its state ' +
-        'machine without further checks (§8).',
+        'Linearizability requires this for the writes that completed before the read began. A leader may have been ' +
+        'replaced without knowing it, so it is not safe for a leader to serve reads from its state machine without ' +
+        'further checks (§8).',
       slide: {
         headline: 'A read must reflect every completed write',
         caption:

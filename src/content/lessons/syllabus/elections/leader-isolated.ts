@@ -18,7 +18,7 @@ export const leaderIsolated: Lesson = {
     {
       id: 'two-committed',
       startMarker: 'two-committed',
-      text: 'S1 is the leader of term 1. Entries 1 and 2 are committed, and all five servers have stored them.',
+      text: 'S1 is the leader of term 1, and no server or link has failed yet.',
       slide: {
         headline: 'All five servers store two committed entries',
         caption: 'S1 is the leader of term 1, and every server knows that entries 1 and 2 are committed.',
@@ -29,7 +29,7 @@ export const leaderIsolated: Lesson = {
     {
       id: 'cut-off',
       startMarker: 'cut-off',
-      text: 'A network partition isolates S1, which means that S1 cannot exchange messages with any other server. A client can still reach S1 and sends it three writes.',
+      text: 'S1 cannot exchange messages with any other server. A client can still reach S1 and sends it three writes.',
       slide: {
         headline: 'A partition isolates the leader',
         caption: 'A client can still reach S1 and sends it three writes.',
@@ -80,7 +80,7 @@ export const leaderIsolated: Lesson = {
     {
       id: 's2-leads',
       startMarker: 's2-leads',
-      text: 'S2 stops receiving heartbeats, times out and wins the election for term 2 with votes from S3 and S4.',
+      text: 'S2 stopped receiving heartbeats and timed out. S3 and S4 voted for it.',
       slide: {
         headline: 'The other side elects S2 in term 2',
         caption:
@@ -96,7 +96,7 @@ export const leaderIsolated: Lesson = {
       id: 'both-sides',
       startMarker: 'both-sides',
       jumpsToStartMarker: true,
-      text: 'S2 accepts two new writes as entries 3 and 4. Four servers store these entries, so both entries are committed.',
+      text: 'S2 has accepted two new writes, and four of the five servers store them.',
       slide: {
         headline: 'S2’s entries 3 and 4 are committed',
         caption: 'Four servers store the two new writes. S1 has different entries at the same indexes.',
@@ -112,7 +112,7 @@ export const leaderIsolated: Lesson = {
     {
       id: 's1-log',
       startMarker: 'repair-sent',
-      text: 'The partition heals. Written as a list of terms, S1’s log is 1 1 1 1 1 and S2’s log is 1 1 2 2. S2’s next AppendEntries to S1 carries entries 3 and 4.',
+      text: 'Written as a list of terms, S1’s log is 1 1 1 1 1 and S2’s log is 1 1 2 2. S2’s next AppendEntries to S1 carries entries 3 and 4.',
       slide: {
         headline: 'The partition heals',
         caption: 'S2’s next AppendEntries carries entries 3 and 4.',
@@ -171,7 +171,7 @@ export const leaderIsolated: Lesson = {
     {
       id: 'clients',
       startMarker: 'clients-told',
-      text: 'S1 tells the client that the outcome of its three writes is unknown. In general, a leader that steps down cannot tell whether a later leader will keep the entries that it was still replicating.',
+      text: 'S1 can report neither success nor failure to the client. In general, a leader that steps down cannot tell whether a later leader will keep the entries that it was still replicating.',
       slide: {
         headline: 'The outcome of S1’s three writes is unknown',
         caption:
@@ -183,7 +183,7 @@ export const leaderIsolated: Lesson = {
     },
     {
       id: 'summary',
-      text: 'Raft does not merge logs after a partition. The committed entries survived, and the three entries that were stored only on S1 were deleted.',
+      text: 'The committed entries survived, and the three entries that were stored only on S1 were deleted.',
       slide: {
         headline: 'Raft does not merge logs after a partition',
         caption: 'The committed entries survived. The three entries that only S1 stored were deleted.',

@@ -20,7 +20,7 @@ export const normalElection: Lesson = {
     {
       id: 'followers',
       startMarker: 'followers',
-      text: 'Five servers start as followers in term 0, with no leader. Each server picks a random election timeout, which is how long it will wait to hear from a leader before it starts an election (§5.2).',
+      text: 'Five servers start as followers in term 0, with no leader. The timeout is how long a server waits to hear from a leader before it starts an election (§5.2).',
       slide: {
         headline: 'Every follower has a random election timeout',
         caption:
@@ -33,7 +33,7 @@ export const normalElection: Lesson = {
     {
       id: 'who-campaigns',
       startMarker: 'nearly',
-      text: 'The servers have now been waiting for 180 ms. When a follower’s election timer expires, the follower becomes a candidate.',
+      text: 'When a follower’s election timer expires, the follower becomes a candidate.',
       slide: {
         headline: 'After 180 ms, the timers are still running',
         caption: 'A follower becomes a candidate when its election timer expires.',
@@ -56,7 +56,7 @@ export const normalElection: Lesson = {
         hint: 'The ring around each server shows how much time is left on its election timer.',
         playUntilMarker: 'candidate',
         because:
-          'S4’s election timer expired first. A follower that times out starts an election without asking for permission (§5.2, rule EL-1).',
+          'S4 picked the shortest timeout. A follower that times out starts an election without asking for permission (§5.2, rule EL-1).',
         answerSlide: {
           headline: 'S4’s election timer expires first',
           caption: 'S4 picked the shortest timeout, and it needs no permission to start an election.',
@@ -66,7 +66,7 @@ export const normalElection: Lesson = {
     },
     {
       id: 'asks-all',
-      text: 'S4 increments its currentTerm to 1, votes for itself and sends RequestVote to all the other servers in parallel. RequestVote is a remote procedure call, or RPC: a request that the receiver answers with a reply.',
+      text: 'S4 has incremented its currentTerm to 1, and sends RequestVote to all the other servers in parallel. RequestVote is a remote procedure call, or RPC: a request that the receiver answers with a reply.',
       slide: {
         headline: 'S4 votes for itself and requests votes',
         caption: 'S4 increments its currentTerm to 1 and sends RequestVote to all the other servers in parallel.',
@@ -76,7 +76,7 @@ export const normalElection: Lesson = {
     {
       id: 'first-voter',
       startMarker: 'first-voter',
-      text: 'The first RequestVote reaches S5, which updates its currentTerm to 1 and votes for S4. S5 records the vote in votedFor, because a server may vote for only one candidate per term (§5.2, rule RV-2).',
+      text: 'The first RequestVote reaches S5, which updates its currentTerm to 1. S5 records the vote in votedFor, because a server may vote for only one candidate per term (§5.2, rule RV-2).',
       slide: {
         headline: 'S5 gives its one vote in term 1 to S4',
         caption:
@@ -96,7 +96,7 @@ export const normalElection: Lesson = {
     {
       id: 'which-vote',
       startMarker: 'all-voted',
-      text: 'All four followers have voted for S4. Their RequestVote replies will arrive in this order: S5, S2, S1, S3.',
+      text: 'The RequestVote replies will arrive in this order: S5, S2, S1, S3.',
       slide: {
         headline: 'Four votes are on their way to S4',
         caption: 'The replies will arrive in this order: S5, S2, S1, S3.',
@@ -124,7 +124,7 @@ export const normalElection: Lesson = {
     {
       id: 'late-votes',
       startMarker: 'late-votes',
-      text: 'The votes from S1 and S3 arrive after S4 has already won, so they have no effect.',
+      text: 'The replies from S1 and S3 arrive after S4 has already won.',
       slide: {
         headline: 'The last two votes change nothing',
         caption: 'The votes from S1 and S3 arrive after S4 has already won.',
@@ -134,7 +134,7 @@ export const normalElection: Lesson = {
     },
     {
       id: 'next-election',
-      text: 'As leader, S4 sends periodic heartbeats, which are AppendEntries RPCs with no log entries. The maximum election timeout is 300 ms, and the cluster will now run for 350 ms without any failures.',
+      text: 'Heartbeats are AppendEntries RPCs with no log entries. The maximum election timeout is 300 ms, and the cluster will now run for 350 ms without any failures.',
       slide: {
         headline: 'The leader sends periodic heartbeats',
         caption: 'No timeout is longer than 300 ms, and nothing fails.',

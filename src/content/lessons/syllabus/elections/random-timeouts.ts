@@ -33,7 +33,7 @@ export const randomTimeouts: Lesson = {
     {
       id: 'equal',
       startMarker: 'together',
-      text: 'Now we remove the randomness, so that every election timeout is exactly 150 ms. A heartbeat from S3 has just reset all four followers’ timers at the same instant.',
+      text: 'We have removed the randomness. A heartbeat from S3 has just reset all four followers’ timers at the same instant.',
       slide: {
         headline: 'Now every election timeout is exactly 150 ms',
         caption: 'A heartbeat from S3 has just reset all four followers’ timers at the same instant.',
@@ -43,7 +43,7 @@ export const randomTimeouts: Lesson = {
     {
       id: 'who-asks',
       startMarker: 'crashed',
-      text: 'S3 crashes, so the four followers stop receiving heartbeats.',
+      text: 'The four followers stop receiving S3’s heartbeats.',
       slide: {
         headline: 'The leader crashes',
         caption: 'The four followers stop receiving heartbeats.',
@@ -87,7 +87,7 @@ export const randomTimeouts: Lesson = {
     },
     {
       id: 'how-long',
-      text: 'The four candidates have sent their RequestVote RPCs. A candidate needs three of the five votes to win. In this run, every message takes exactly the same time to arrive.',
+      text: 'They have sent their RequestVote RPCs. In this run, every message takes exactly the same time to arrive.',
       slide: {
         headline: 'Four candidates each need three votes',
         caption: 'Every message takes exactly the same time to arrive.',

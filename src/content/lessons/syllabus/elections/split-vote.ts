@@ -18,7 +18,7 @@ export const splitVote: Lesson = {
     {
       id: 'two-candidates',
       startMarker: 'second-candidate',
-      text: 'This cluster has four servers, so a majority is three. S1 and S3 time out at almost the same time. Both become candidates in term 1, vote for themselves and send RequestVote RPCs.',
+      text: 'This cluster has four servers, so a majority is three. S1 and S3 timed out at almost the same time. Each votes for itself and sends RequestVote RPCs.',
       slide: {
         headline: 'S1 and S3 both become candidates in term 1',
         caption: 'They time out at almost the same time and vote for themselves. A majority of four is three.',
@@ -81,7 +81,7 @@ export const splitVote: Lesson = {
         because:
           'Each candidate has two of the four votes, and every server has voted, so term 1 will never have a leader. An election in which the votes are divided and no candidate wins a majority is called a split vote (§5.2).',
         answerSlide: {
-          headline: 'A split vote: term 1 will never have a leader',
+          headline: 'Term 1 ends in a split vote',
           caption:
             'Both candidates have two votes, and no votes are left. An election that divides the votes in this way is called a split vote.',
           introduces: ['split vote'],
@@ -95,7 +95,7 @@ export const splitVote: Lesson = {
     {
       id: 'still-candidates',
       startMarker: 'clock-runs',
-      text: 'S1 and S3 remain candidates. Each of them picked a new election timeout when it started its election, and those timers are now running.',
+      text: 'Each of them picked a new election timeout when it started its election, and those timers are now running.',
       slide: {
         headline: 'S1 and S3 remain candidates until they time out',
         caption: 'Each candidate picked a new random timeout when it started its election.',
@@ -146,7 +146,7 @@ export const splitVote: Lesson = {
     {
       id: 'summary',
       startMarker: 'end',
-      text: 'Term 1 will never have a leader. The split vote delayed the election of a leader, but no log entries were lost.',
+      text: 'Term 1 will never have a leader. That cost the cluster some time, but no log entries were lost.',
       slide: {
         headline: 'A split vote only delays the election',
         caption: 'Term 1 will never have a leader. The next timeout started term 2, and no log entries were lost.',

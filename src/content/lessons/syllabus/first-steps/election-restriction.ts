@@ -54,7 +54,7 @@ export const electionRestriction: Lesson = {
     {
       id: 's5-asks',
       formerIds: ['leader-crashes', 'not-enough', 's2-asks'],
-      text: 'In this five-server cluster, a voter denies a candidate whose log is behind its own. x=1 is committed, and the leader has crashed. S5’s RequestVote describes its last entry as lastLogIndex and lastLogTerm: both are 0.',
+      text: 'Now a voter denies a candidate whose log is behind its own. x=1 is committed, and the leader has crashed. S5’s RequestVote describes its last entry as lastLogIndex and lastLogTerm: both are 0.',
       more: 'S5 gets two of the five votes, so term 2 has no leader. Every server can vote again in term 3. A candidate with x=1, such as S2, can then get the votes of S3, S4 and S5.',
       run: 'main',
       jumpsToStartMarker: true,
@@ -147,7 +147,7 @@ export const electionRestriction: Lesson = {
     {
       id: 'longer-log',
       formerIds: ['up-to-date'],
-      text: 'In this new example, S1’s last three entries reached no other server, and y=5 was committed while S1 was down. S1 is a candidate in term 3.',
+      text: 'S1’s last three entries reached no other server, and y=5 was committed while S1 was down. S1 is a candidate in term 3.',
       more: 'Nothing checks the winner’s log after the election, and the winner fetches no entries. The followers make their logs match the leader’s.',
       run: 'longerLog',
       startMarker: 's1-asks',
@@ -213,7 +213,7 @@ export const electionRestriction: Lesson = {
     {
       id: 'two-majorities',
       formerIds: ['s2-leads', 'all-have-it', 'old-leader'],
-      text: 'Back in the five-server run, S2 wins term 3. Any majority of voters includes a server with x=1, which denies a candidate that is behind. Later leaders have every committed entry: this is Leader Completeness.',
+      text: 'S2 wins term 3. Any majority of voters includes a server with x=1, which denies a candidate that is behind. Later leaders have every committed entry: this is Leader Completeness.',
       more: 'An old leader can even finish committing an entry after a new election, by storing the last copy on a server that is still in the old term. That is safe. The two majorities share a server, which must have stored the entry before it voted, so the winner has the entry too. The lesson “A deposed leader” shows this.',
       run: 'main',
       startMarker: 's2-leads',

@@ -21,7 +21,7 @@ export const failureRecovery: Lesson = {
   steps: [
     {
       id: 'all-well',
-      text: 'S1 is the leader, and all five servers have stored x=1. In this lesson, the cluster has to recover from several failures in a row.',
+      text: 'S1 is the leader. In this lesson, the cluster has to recover from several failures in a row.',
       slide: {
         headline: 'All five servers are up and have stored x=1',
         caption: 'S1 is the leader. This cluster will have to recover from several failures in a row.',
@@ -31,7 +31,7 @@ export const failureRecovery: Lesson = {
     },
     {
       id: 'the-leader-crashes',
-      text: 'S1, the leader, has crashed.',
+      text: 'The four followers no longer receive its heartbeats.',
       slide: {
         headline: 'S1, the leader, has crashed',
         caption: '',
@@ -96,7 +96,7 @@ export const failureRecovery: Lesson = {
     },
     {
       id: 'the-old-leader',
-      text: 'S1, which was the leader before it crashed, has restarted.',
+      text: 'It was down while the other servers elected S4.',
       slide: {
         headline: 'S1, the old leader, has restarted',
         caption: 'S1 was the leader of term 1 before it crashed.',
@@ -139,7 +139,7 @@ export const failureRecovery: Lesson = {
     },
     {
       id: 'lost-messages',
-      text: 'From now on, the network drops each message with a probability of 25%. S4 has appended x=3 to its log and is sending the entry to the followers.',
+      text: 'It drops them at random. S4 has appended x=3 to its log and is sending the entry to the followers.',
       slide: {
         headline: 'The network now loses 25% of all messages',
         caption: 'S4 is sending its new entry, x=3, to the followers.',
@@ -185,7 +185,7 @@ export const failureRecovery: Lesson = {
     },
     {
       id: 'all-agree',
-      text: 'All five logs are identical again, even though the network kept dropping messages.',
+      text: 'The network kept dropping messages, but the leader retried until each follower had the entry.',
       slide: {
         headline: 'All five logs are identical again',
         caption: 'The network kept losing messages, but the leader’s retries made up for each loss.',

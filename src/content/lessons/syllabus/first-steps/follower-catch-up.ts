@@ -20,7 +20,7 @@ export const followerCatchUp: Lesson = {
     {
       id: 'level',
       formerIds: ['missed'],
-      text: 'S5 crashes, and two more writes are committed while it is down. The bold number in an entry is the term in which a leader created it.',
+      text: 'Both writes are committed while S5 is down. The bold number in an entry is the term in which a leader created it.',
       startMarker: 'three-written',
       slide: {
         headline: 'S5 crashes and misses two entries',
@@ -31,7 +31,7 @@ export const followerCatchUp: Lesson = {
     },
     {
       id: 'who-sends',
-      text: 'S5 restarts without entries 2 and 3.',
+      text: 'Its disk has only what it stored before the crash.',
       startMarker: 's5-restarts',
       slide: {
         headline: 'S5 restarts without entries 2 and 3',
@@ -135,7 +135,7 @@ export const followerCatchUp: Lesson = {
     {
       id: 'a-gap',
       formerIds: ['new-leader'],
-      text: 'Later, S5 has missed entry 4. A new leader, S2, guesses that every follower has its whole log, and sends just its new entry 5. It names the entry before that one by prevLogIndex and prevLogTerm.',
+      text: 'Later, a new leader, S2, guesses that every follower has its whole log, and sends just its new entry. It names the entry before that one by prevLogIndex and prevLogTerm.',
       startMarker: 's2-sends',
       jumpsToStartMarker: true,
       slide: {
@@ -186,7 +186,7 @@ export const followerCatchUp: Lesson = {
     {
       id: 'one-step-back',
       formerIds: ['by-itself'],
-      text: 'After each rejection, the leader lowers nextIndex and retries. S2 now sends entries 4 and 5, and S5 catches up.',
+      text: 'After each rejection, the leader lowers nextIndex and retries. This request carries entries 4 and 5.',
       more: 'A leader keeps retrying until every follower has all of its entries. nextIndex is just a guess, somewhere above matchIndex. If it is too high, the consistency check fails and the leader lowers it. If it is too low, the follower ignores the entries that it already has, and its reply makes the leader raise nextIndex. Either mistake costs time, but neither damages a log.',
       startMarker: 'level-again',
       slide: {

@@ -78,7 +78,7 @@ export const majorities: Lesson = {
     },
     {
       id: 'two-down',
-      text: 'In this new example, S4 and S5 are down, and S1 appends x=2.',
+      text: 'The cluster still has five servers, but just three are running.',
       more: 'The entry must reach that majority before its leader is replaced. The lesson “Figure 8 and the commit rule” shows why.',
       startMarker: 'taken-2',
       jumpsToStartMarker: true,
@@ -128,9 +128,9 @@ export const majorities: Lesson = {
         because:
           'A leader’s new entry is committed once that leader has replicated it on a majority of the whole cluster (§5.3). Such a majority is called a quorum.',
         answerSlide: {
-          headline: 'A leader’s new entry is committed once a majority stores it',
+          headline: 'Three of the five servers are enough to commit x=2',
           caption:
-            'S1, S2 and S3 are three of the five servers. Such a majority is called a quorum, and 2f + 1 servers still have one after f crashes.',
+            'A leader’s new entry is committed once a majority stores it. Such a majority is called a quorum, and 2f + 1 servers still have one after f crashes.',
           introduces: ['quorum'],
           relevantView: 'replicas',
           focus: { views: ['logs', 'replicas'], entries: [{ server: 1, index: 2 }] },

@@ -105,7 +105,7 @@ export const oneLeaderPerTerm: Lesson = {
     },
     {
       id: 'random-timeouts',
-      text: 'In this new example, term 1 is a split vote. Raft randomizes each election timeout, for example between 150 and 300 ms. Usually one server, here S3, then times out first and wins before another starts.',
+      text: 'Term 1 is a split vote. Raft randomizes each election timeout, for example between 150 and 300 ms. Usually one server, here S3, then times out first and wins before another starts.',
       run: 'split',
       startMarker: 'elected',
       jumpsToStartMarker: true,
@@ -185,7 +185,7 @@ export const oneLeaderPerTerm: Lesson = {
     },
     {
       id: 'leader-crashes',
-      text: 'S5, the leader of term 1, has crashed. S1 will time out first.',
+      text: 'Its heartbeats have stopped, and S1 will time out first.',
       startMarker: 's5-crashes',
       jumpsToStartMarker: true,
       slide: {
@@ -216,7 +216,7 @@ export const oneLeaderPerTerm: Lesson = {
           ],
         },
         playUntilMarker: 'next-term',
-        because: 'Every election starts a new term, and a vote counts only in its own term.',
+        because: 'A candidate increments its currentTerm for every election, and a vote counts only in its own term.',
         answerSlide: {
           headline: 'A new election always starts a new term',
           caption: 'All the votes for term 1 have been cast, so S1 increments its currentTerm to 2.',

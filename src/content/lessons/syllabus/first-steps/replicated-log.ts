@@ -76,6 +76,7 @@ export const replicatedLog: Lesson = {
             entries: [{ index: 1 }],
             hidesCommitLabels: true,
           },
+          relevantView: 'logs',
           showEventsSinceMarker: 'ready',
         },
       },
@@ -84,7 +85,7 @@ export const replicatedLog: Lesson = {
     },
     {
       id: 'one-value',
-      text: 'Once a majority stores the leader’s new entry, it is committed: the write is permanent. Each server applies (executes) committed entries in log order on its state machine, which here holds x.',
+      text: 'Once a majority stores the leader’s new entry, it is committed: the write is permanent. To apply a committed entry is to execute it, in log order. Here, the state machine holds x.',
       startMarker: 'same-order',
       slide: {
         headline: 'Each server applies its log to a state machine',
@@ -118,7 +119,7 @@ export const replicatedLog: Lesson = {
     },
     {
       id: 'old-message',
-      text: 'The network has duplicated an old AppendEntries, which carries only entry 1. It is about to reach S3.',
+      text: 'The network has delivered this AppendEntries once before. It carries only entry 1.',
       startMarker: 'quiet',
       slide: {
         headline: 'A duplicate of an old message is on its way to S3',

@@ -84,7 +84,7 @@ export const unreachableLeader: Lesson = {
     },
     {
       id: 'the-cut',
-      text: 'In this five-server cluster, S1 leads term 3. A partition separates S1 and S2 from the rest.',
+      text: 'S1 leads these five servers in term 3. S1 and S2 can’t reach the rest.',
       startMarker: 'cut',
       jumpsToStartMarker: true,
       run: 'main',
@@ -137,7 +137,7 @@ export const unreachableLeader: Lesson = {
     },
     {
       id: 'a-write-to-s1',
-      text: 'S4 has timed out, and is about to win term 4. Then a client will send the write x=8 to S1.',
+      text: 'S4 has timed out. Once it leads term 4, a client will send the write x=8 to S1.',
       startMarker: 'one-vote',
       jumpsToStartMarker: true,
       slide: {
@@ -193,7 +193,7 @@ export const unreachableLeader: Lesson = {
     {
       id: 'the-other-side',
       formerIds: ['at-most-one'],
-      text: 'On the other side, S4’s write x=9 reaches a majority. Of these two leaders, only the newer one can get new writes committed.',
+      text: 'On the other side, three servers store S4’s x=9. Of these two leaders, only the newer one can get new writes committed.',
       startMarker: 'committed-9',
       jumpsToStartMarker: true,
       slide: {
@@ -213,7 +213,7 @@ export const unreachableLeader: Lesson = {
     },
     {
       id: 'whole-again',
-      text: 'The partition heals. Servers reject requests with a stale (outdated) term, and their replies make S1 step down (§5.1).',
+      text: 'Servers reject requests with a stale (outdated) term, and their replies tell S1 about term 4 (§5.1).',
       startMarker: 's1-steps-down',
       slide: {
         headline: 'The partition heals, and S1 steps down',

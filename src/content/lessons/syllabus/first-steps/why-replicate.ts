@@ -21,7 +21,7 @@ export const whyReplicate: Lesson = {
     {
       id: 'one-server',
       formerIds: ['stored'],
-      text: 'A client, C1, writes x=5 to a service with one server, S1. The crown marks S1 as the leader: the server that handles writes. It records x=5 as an entry in its log, a list on its disk.',
+      text: 'A client, C1, writes x=5 to S1. The crown marks S1 as the leader: the server that handles writes. It records x=5 as an entry in its log, a list on its disk.',
       more: 'A client is a program that uses the service. The write x=5 sets the variable x to 5.',
       startMarker: 'done',
       slide: {
@@ -63,7 +63,7 @@ export const whyReplicate: Lesson = {
     },
     {
       id: 'three-servers',
-      text: 'In this three-server cluster, S1 is the leader, and the others are called followers. A client sends x=5.',
+      text: 'The servers other than the leader, S1, are called followers. A client sends x=5.',
       run: 'three',
       startMarker: 'sent',
       jumpsToStartMarker: true,
@@ -110,7 +110,7 @@ export const whyReplicate: Lesson = {
         because:
           'The leader stores each write and sends it to every follower in an AppendEntries RPC (remote procedure call: a request and its reply). Each copy is called a replica.',
         answerSlide: {
-          headline: 'The leader replicates the write to every follower',
+          headline: 'S1 replicates x=5 to S2 and S3',
           caption:
             'S1 sends x=5 in an AppendEntries RPC (remote procedure call: a request and its reply). Each copy is called a replica.',
           introduces: ['replica', 'AppendEntries', 'RPC'],

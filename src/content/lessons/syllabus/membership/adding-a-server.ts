@@ -34,7 +34,7 @@ export const addingAServer: Lesson = {
     {
       id: 'catches-up',
       startMarker: 's3-down',
-      text: 'A new server starts with an empty log, so the leader uses AppendEntries to catch it up (dissertation §4.2.1). S1 has been asked to add S4 to the cluster {S1, S2, S3}, and S4 has received three of the nine entries so far. S3 has just crashed, and a client is about to send the write y=1 to S1.',
+      text: 'A new server’s log is empty, so the leader first catches it up with AppendEntries (dissertation §4.2.1). S1 is adding S4 to {S1, S2, S3}, and S4 has three of the nine entries. A client is about to send y=1 to S1.',
       slide: {
         headline: 'S3 crashes while the new server is catching up',
         caption: 'S1 has been asked to add S4. A client is about to send the write y=1 to S1.',
@@ -75,7 +75,7 @@ export const addingAServer: Lesson = {
     {
       id: 'becomes-a-member',
       startMarker: 'four',
-      text: 'Once S4 had caught up, S1 appended a configuration entry for {S1, S2, S3, S4}, which made S4 a voter. That entry is now committed, because three of the four servers have it: S1, S2 and S4.',
+      text: 'S1 has appended a configuration entry for {S1, S2, S3, S4}. That entry is now committed, because three of the four servers have it: S1, S2 and S4.',
       slide: {
         headline: 'Once S4 has caught up, it becomes a voter',
         caption: 'Entry 11 is the configuration {S1, S2, S3, S4}. A majority is now three of four servers.',
@@ -87,7 +87,7 @@ export const addingAServer: Lesson = {
       run: 'withoutCatchUp',
       startMarker: 'waits',
       jumpsToStartMarker: true,
-      text: 'In this run, the leader does not wait for a new server to catch up, so S1 added S4 to the configuration while S4’s log was still empty. S3 has crashed, as in the previous run. S1 and S2 have stored y=1 as entry 11, but they are only two of the four voters.',
+      text: 'In this run, the leader does not wait before it adds a server. S3 has crashed again. S1 and S2 have stored y=1 as entry 11, but they are only two of the four voters.',
       slide: {
         headline: 'Without catch-up, S4 is a voter with an empty log',
         caption: 'S3 has crashed. S1 and S2 have y=1, but they are only two of four voters.',
@@ -130,7 +130,7 @@ export const addingAServer: Lesson = {
       run: 'learner',
       startMarker: 'two-copies',
       jumpsToStartMarker: true,
-      text: 'A server can also stay in the cluster as a non-voting member (dissertation §4.2.1), which etcd calls a learner. In this run, S1, S2 and S3 are voters, and S4 is a learner that receives every entry through AppendEntries. So far, S1 and S4 have stored x=1.',
+      text: '“Learner” is etcd’s name for a non-voting member (dissertation §4.2.1). S1, S2 and S3 are voters, and S4 receives every entry too. So far, S1 and S4 have stored x=1.',
       slide: {
         headline: 'S4 is a learner: a member that does not vote',
         caption: 'S1, S2 and S3 are the voters. So far, S1 and S4 have stored x=1.',
@@ -168,7 +168,7 @@ export const addingAServer: Lesson = {
       run: 'promoted',
       startMarker: 's2-leads',
       jumpsToStartMarker: true,
-      text: 'A learner still replies to RequestVote, because it may have been promoted to voter without knowing it. In this run, S1 promoted S3 and crashed before S3 received the new configuration. S2 then won the election with S3’s vote. The candidate’s configuration decides whether a vote counts (dissertation §4.1).',
+      text: 'A learner still replies to RequestVote, because it may have been promoted to voter without knowing it. In this run, S1 promoted S3 and crashed before S3 received the new configuration. S2 then won the election with S3’s vote. That vote counted, because S3 is a voter in S2’s configuration (dissertation §4.1).',
       slide: {
         headline: 'The candidate’s configuration decides who counts',
         caption:

@@ -18,7 +18,7 @@ export const consecutiveChanges: Lesson = {
     {
       id: 'single-server-change',
       startMarker: 'first',
-      text: 'A single-server change adds or removes one server. It needs no joint consensus, because every majority of the new configuration overlaps every majority of the old one (dissertation §4.1). Here, S1 removes S2 by appending the configuration {S1, S3} as entry 2. A majority of {S1, S3} is both servers, and any two of the original three include one of them.',
+      text: 'Such a change needs no joint consensus, because every majority of the new configuration overlaps every majority of the old one (dissertation §4.1). Here, S1 removes S2 by appending the configuration {S1, S3} as entry 2. A majority of {S1, S3} is both servers, and any two of the original three include one of them.',
       slide: {
         headline: 'A single-server change adds or removes one server',
         caption:
@@ -60,7 +60,7 @@ export const consecutiveChanges: Lesson = {
       run: 'waiting',
       startMarker: 'denied',
       jumpsToStartMarker: true,
-      text: 'In this new example, Raft allows one change at a time (dissertation §4.1, MC-4). S1 waited until S3 had stored entry 2, which removes S2, before it removed S3. S2 still uses {S1, S2, S3} and starts an election, but S3 denies its vote under the election restriction (§5.4.1). Once a change is committed, no candidate can win with the old configuration. A new leader must also wait until an entry from its own term is committed.',
+      text: 'Raft allows one change at a time (dissertation §4.1, MC-4). S1 waited until S3 had stored entry 2, which removes S2, before it removed S3. S2 still uses {S1, S2, S3} and starts an election, but S3 denies its vote under the election restriction (§5.4.1). Once a change is committed, no candidate can win with the old configuration. A new leader must also wait until an entry from its own term is committed.',
       slide: {
         headline: 'The old configuration can no longer elect a leader',
         caption:

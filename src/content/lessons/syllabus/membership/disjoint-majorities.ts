@@ -109,7 +109,7 @@ export const disjointMajorities: Lesson = {
       run: 'main',
       startMarker: 'two-leaders',
       jumpsToStartMarker: true,
-      text: 'Back in the first run, S2 and S4 both win term 2. {S2, S3} is a majority of C_old, and {S1, S4, S5} is a majority of C_new. Election Safety relies on two majorities having a server in common, because that server will not vote twice in one term (§5.2). These two majorities are disjoint, so nothing stopped the second election from succeeding. Each leader can now have different writes committed, so the state machines can diverge.',
+      text: 'S2 and S4 have both won. {S2, S3} is a majority of C_old, and {S1, S4, S5} is a majority of C_new. Election Safety relies on two majorities having a server in common, because that server will not vote twice in one term (§5.2). These two majorities are disjoint, so nothing stopped the second election from succeeding. Each leader can now have different writes committed, so the state machines can diverge.',
       slide: {
         headline: 'Two leaders in term 2: the majorities are disjoint',
         caption:
@@ -124,7 +124,7 @@ export const disjointMajorities: Lesson = {
       run: 'singleServerChange',
       startMarker: 's2-leads',
       jumpsToStartMarker: true,
-      text: 'Servers receive a new configuration at different times, so two configurations are in use for a while, and their majorities must overlap. A single-server change adds or removes one voter (dissertation §4.1), as in this run. That guarantees the overlap if the leader first waits until the previous change (MC-4) and an entry from its own term (MC-5) are committed. Joint consensus guarantees the overlap by requiring a majority of each configuration (§6).',
+      text: 'Servers receive a new configuration at different times, so two configurations are in use for a while. A single-server change adds or removes one voter (dissertation §4.1), as in this run. That guarantees the overlap if the leader first waits until the previous change (MC-4) and an entry from its own term (MC-5) are committed. Joint consensus guarantees the overlap by requiring a majority of each configuration (§6).',
       slide: {
         headline: 'Old and new majorities must overlap',
         caption:

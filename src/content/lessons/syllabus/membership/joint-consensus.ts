@@ -35,7 +35,7 @@ export const jointConsensus: Lesson = {
     {
       id: 'three-of-five',
       startMarker: 'three-of-five',
-      text: 'C_old is {S1, S2, S3}, and C_new is {S3, S4, S5}. S1 has replicated C_old,new to S2 and S3 with AppendEntries. Three of the five servers now have entry 2.',
+      text: 'C_old is {S1, S2, S3}, and C_new is {S3, S4, S5}. S1 has replicated entry 2 to S2 and S3.',
       slide: {
         headline: 'Three of the five servers have C_old,new',
         caption: 'C_old is {S1, S2, S3}, and C_new is {S3, S4, S5}.',
@@ -71,7 +71,7 @@ export const jointConsensus: Lesson = {
     {
       id: 'not-a-member',
       startMarker: 'agreed',
-      text: 'Entry 3 is C_new, the configuration {S3, S4, S5}. A server uses a configuration as soon as the entry is in its log, even before the entry is committed. S1 is still the leader, and so far no other server has entry 3.',
+      text: 'Entry 3 is C_new, {S3, S4, S5}, and no other server has it yet. A server uses a configuration as soon as the entry is in its log, even before the entry is committed.',
       slide: {
         headline: 'S1 has appended C_new and is still the leader',
         caption: 'Entry 3 is C_new = {S3, S4, S5}. So far, only S1 has stored it.',
@@ -96,7 +96,7 @@ export const jointConsensus: Lesson = {
         hint: 'Is S1 in C_new?',
         playUntilMarker: 's1-leaves',
         because:
-          'S1’s own replica does not count toward the majority. When S4 and S5 had stored entry 3, two of the three servers in C_new had it, so C_new was committed. A leader that is not in C_new steps down once C_new is committed (§6, MC-9).',
+          'The majority must come from {S3, S4, S5}, so C_new was committed when S4 and S5 had stored entry 3. A leader that is not in C_new steps down once C_new is committed (§6, MC-9).',
         answerSlide: {
           headline: 'S1 is not in C_new, so its replica does not count',
           caption: 'Two more replicas, on S4 and S5, are a majority of C_new. S1 then steps down.',
@@ -110,7 +110,7 @@ export const jointConsensus: Lesson = {
       run: 'lateCrash',
       startMarker: 'crashed',
       jumpsToStartMarker: true,
-      text: 'What if the leader crashes during joint consensus? In this run, C_old is {S1, S2, S3}, C_new is {S1, S2, S3, S4, S5}, and C_old,new is committed. S1 appended C_new but crashed before replicating it. S2, whose log ends with C_old,new, is about to start an election.',
+      text: 'C_old is {S1, S2, S3}, C_new is {S1, S2, S3, S4, S5}, and C_old,new is committed. S1 appended C_new but crashed before replicating it. S2, whose log ends with C_old,new, is about to start an election.',
       slide: {
         headline: 'The leader crashes during joint consensus',
         caption: 'C_old is {S1, S2, S3}, C_new has all five servers, and S2 is about to start an election.',
@@ -146,7 +146,7 @@ export const jointConsensus: Lesson = {
     {
       id: 'finishes',
       startMarker: 'finishes',
-      text: 'S2 tries again in term 3 and wins with votes from S3 and S4. The latest configuration in S2’s log is C_old,new, so S2 completes the membership change by appending C_new as entry 4.',
+      text: 'S2 tried again, and S3 and S4 voted for it. The latest configuration in S2’s log is C_old,new, so S2 appends C_new as entry 4.',
       slide: {
         headline: 'S2 wins term 3 and completes the change',
         caption:
@@ -159,7 +159,7 @@ export const jointConsensus: Lesson = {
       run: 'earlyCrash',
       startMarker: 's1-back',
       jumpsToStartMarker: true,
-      text: 'In this run, S1 crashed earlier, before it had replicated C_old,new to any other server. S2 was elected under C_old and is the leader of term 2. S1 has now restarted, and it still has the uncommitted C_old,new as entry 2.',
+      text: 'In this run, S1 crashed before it had replicated that entry, entry 2, to any other server. S2 was elected under C_old and is the leader of term 2.',
       slide: {
         headline: 'S1 restarts with an uncommitted C_old,new',
         caption: 'S1 crashed before it had replicated entry 2, and S2 was elected under C_old.',

@@ -25,7 +25,7 @@ export const membershipOverview: Lesson = {
     {
       id: 'one-by-one',
       startMarker: 'five',
-      text: 'A cluster’s configuration is the set of servers that belong to it, and Raft stores each new configuration as a log entry (§6). This cluster grew from three servers to five through two single-server changes (dissertation §4.1): entry 3 added S4, and entry 5 added S5. The cluster kept serving clients, and the write y=2 became entry 4.',
+      text: 'A cluster’s configuration is the set of servers that belong to it (§6). This cluster grew from three servers to five through two single-server changes (dissertation §4.1): entry 3 added S4, and entry 5 added S5. The cluster kept serving clients, and the write y=2 became entry 4.',
       slide: {
         headline: 'Each new configuration is an entry in the log',
         caption:
@@ -110,7 +110,7 @@ export const membershipOverview: Lesson = {
       run: 'removedLeader',
       startMarker: 'steps-down',
       jumpsToStartMarker: true,
-      text: 'A leader can also remove itself from the cluster (dissertation §4.2.2). S1 appended the configuration {S2, S3}, remained the leader until that entry was committed, and then stepped down.',
+      text: 'S1 appended the configuration {S2, S3}, remained the leader until that entry was committed, and then stepped down (dissertation §4.2.2).',
       slide: {
         headline: 'A leader can remove itself from the cluster',
         caption:

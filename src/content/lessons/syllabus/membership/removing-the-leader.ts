@@ -23,7 +23,7 @@ export const removingTheLeader: Lesson = {
     {
       id: 'one-copy',
       startMarker: 'removed',
-      text: 'S1 is the leader of a three-server cluster and has been asked to remove itself. S1 has appended entry 2, which contains the new configuration C_new = {S2, S3}. So far, only S1 has stored entry 2.',
+      text: 'S1 has appended entry 2, which changes the three-server configuration to C_new = {S2, S3}. So far, only S1 has stored entry 2.',
       slide: {
         headline: 'The leader, S1, is removing itself',
         caption: 'Entry 2 is C_new = {S2, S3}. So far, only S1 has stored it.',
@@ -62,7 +62,7 @@ export const removingTheLeader: Lesson = {
       run: 'tooEarly',
       startMarker: 's2-refused',
       jumpsToStartMarker: true,
-      text: 'Why does the leader wait until C_new is committed? In this run, that rule is turned off, so S1 stepped down as soon as it appended C_new, and no other server received the entry. S2 then started an election, but S1 denied its vote because S1’s log is more up-to-date.',
+      text: 'The rule that a leader waits until C_new is committed is turned off, and no other server received C_new. S2 then started an election, but S1 denied its vote because S1’s log is more up-to-date.',
       slide: {
         headline: 'In this run, S1 steps down as soon as it is removed',
         caption: 'No other server has received C_new, and S1 has denied S2 its vote.',
@@ -113,7 +113,7 @@ export const removingTheLeader: Lesson = {
       run: 'follower',
       startMarker: 'removed',
       jumpsToStartMarker: true,
-      text: 'Removing a follower causes a different problem. In this four-server cluster, the leader, S2, has just removed S1. S1 is still running, but the leader no longer sends it AppendEntries.',
+      text: 'This causes a different problem. S1, one of four servers, was removed. It is still running, but the leader no longer sends it AppendEntries.',
       slide: {
         headline: 'The leader, S2, has just removed a follower',
         caption: 'S1 is still running, but it is no longer in the leader’s configuration.',

@@ -24,7 +24,7 @@ export const replacingAServer: Lesson = {
     {
       id: 'dead',
       startMarker: 'asked',
-      text: 'S3 has failed permanently. Replacing it takes two single-server changes, each of which appends a new configuration to the log (dissertation §4.4). In this run, the leader, S2, first adds S4 and then removes S3.',
+      text: 'The failure is permanent. A replacement takes two single-server changes, each of which appends a new configuration to the log (dissertation §4.4). In this run, the leader, S2, first adds S4 and then removes S3.',
       slide: {
         headline: 'S3 has failed, and S4 will replace it',
         caption: 'The leader, S2, first adds S4 and then removes S3.',
@@ -66,7 +66,7 @@ export const replacingAServer: Lesson = {
     {
       id: 'replaced',
       startMarker: 'goes-on',
-      text: 'The second change removed S3, so the configuration is now {S1, S2, S4}, and the cluster can tolerate a failure again. When S1 crashed, S2 and S4 still formed a majority and served the client’s next write.',
+      text: 'The second change removed S3, so the configuration is now {S1, S2, S4}. When S1 crashed, S2 and S4 still formed a majority and served the client’s next write.',
       slide: {
         headline: 'Without S3, the cluster tolerates a crash again',
         caption: 'The second change removed S3. When S1 crashed, S2 and S4 were still a majority of {S1, S2, S4}.',
@@ -78,7 +78,7 @@ export const replacingAServer: Lesson = {
       run: 'removeFirst',
       startMarker: 's1-down',
       jumpsToStartMarker: true,
-      text: 'The order matters when the old server is still healthy. In this run, S1 removed S3 first, which left the configuration {S1, S2}. S1 then crashed before it could add S4. S2 and S3 are still running.',
+      text: 'The order matters when the old server is still healthy. The configuration is now {S1, S2}, because S1 had no time to add S4. S2 and S3 are still running.',
       slide: {
         headline: 'S1 removes the healthy S3 first, and then crashes',
         caption: 'The new server has not been added yet. S2 and S3 are still running.',
@@ -122,7 +122,7 @@ export const replacingAServer: Lesson = {
       run: 'addFirst',
       startMarker: 's2-leads',
       jumpsToStartMarker: true,
-      text: 'In this run, S4 was added first, and S1 crashed at the same point. Three of the four servers in the configuration are still running, so S2 wins the election with votes from S3 and S4.',
+      text: 'S1 crashed at the same point as before. Three of the four servers in the configuration are still running, so S2 wins the election with votes from S3 and S4.',
       slide: {
         headline: 'With S4 added first, the cluster survives the crash',
         caption: 'S1 crashed at the same point. Three of the four voters are still running, so S2 wins the election.',
@@ -134,7 +134,7 @@ export const replacingAServer: Lesson = {
       run: 'oldName',
       startMarker: 'empty',
       jumpsToStartMarker: true,
-      text: 'Why not give the old server a new disk instead? In this run, S1 and S3 stored x=1, so it was committed. Then S3 lost its disk and restarted under the same ID, with an empty log. S2, which does not have x=1, is about to start an election.',
+      text: 'Why not give the old server a new disk instead? S1 and S3 stored x=1, so it was committed, but S3’s log is now empty. S2, which does not have x=1, is about to start an election.',
       slide: {
         headline: 'S3 restarts under its old ID with an empty disk',
         caption: 'S1 and S3 had stored x=1, so it was committed. S2 is about to start an election.',
@@ -171,7 +171,7 @@ export const replacingAServer: Lesson = {
       run: 'removeFirst',
       startMarker: 'stuck',
       jumpsToStartMarker: true,
-      text: 'If the old server is still running, add the new server before you remove the old one. If the old server has failed, either order works, and etcd recommends removing it first. Give the replacement a new ID, because it does not have the old server’s currentTerm, votedFor or log.',
+      text: 'In that order, the cluster can survive a crash between the two changes. If the old server has failed, either order works, and etcd recommends removing it first. Give the replacement a new ID, because it does not have the old server’s currentTerm, votedFor or log.',
       slide: {
         headline: 'Add the new server before removing a healthy one',
         caption: 'With two voters, one crash stops the cluster. If the old server has failed, either order works.',

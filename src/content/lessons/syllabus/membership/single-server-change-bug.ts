@@ -31,7 +31,7 @@ export const singleServerChangeBug: Lesson = {
     {
       id: 'second-change',
       startMarker: 'x-committed',
-      text: 'S2 then won term 2 with votes from S3 and S4, and removed S1 by appending the configuration {S2, S3, S4}. S2 and S4 have each stored that configuration entry and the write x=1, so both entries are committed. The client has received a success response for x=1. S1 still uses {S1, S3, S4} and is about to start an election.',
+      text: 'S2 won with votes from S3 and S4, and appended {S2, S3, S4} and x=1. S2 and S4 store both entries, so they are committed, and the client has been told so. S1 still uses {S1, S3, S4} and is about to start an election.',
       slide: {
         headline: 'S2 wins term 2 and removes S1',
         caption:
@@ -80,7 +80,7 @@ export const singleServerChangeBug: Lesson = {
     },
     {
       id: 'siblings',
-      text: 'The write x=1 was committed because it was stored on {S2, S4}, a majority of {S2, S3, S4}. S1 was elected by {S1, S3}, a majority of {S1, S3, S4}. These two majorities are disjoint. Each new configuration differs from the original by one server, but the two new configurations differ from each other by two servers.',
+      text: 'The write x=1 was committed because it was stored on {S2, S4}, a majority of {S2, S3, S4}. S1 was elected by {S1, S3}, a majority of {S1, S3, S4}. No server is in both. Each new configuration differs from the original by one server, but the two new configurations differ from each other by two servers.',
       slide: {
         headline: 'The two new configurations have disjoint majorities',
         caption:
@@ -90,7 +90,7 @@ export const singleServerChangeBug: Lesson = {
     },
     {
       id: 'overwrites',
-      text: 'S1 is now the leader of term 3. A client is about to send the write x=3 to S1, which will then replicate its log to S3 and S4 with AppendEntries.',
+      text: 'After the client’s write arrives, S1 will replicate its log to S3 and S4 with AppendEntries.',
       slide: {
         headline: 'S1 leads term 3 and is about to append x=3',
         caption: 'S1 will replicate its log to S3 and S4.',
@@ -182,7 +182,7 @@ export const singleServerChangeBug: Lesson = {
     {
       id: 'refused',
       startMarker: 'refused',
-      text: 'S1 starts an election, as it did in the first run. This time, S3 and S4 both have S2’s no-op entry from term 2, so both deny their votes under the election restriction (§5.4.1). S1 loses the election and cannot complete its own membership change.',
+      text: 'S1 starts an election, as it did in the first run. This time, S3 and S4 both have S2’s no-op entry from term 2, so both deny their votes under the election restriction (§5.4.1). S1 therefore cannot complete its own membership change.',
       slide: {
         headline: 'With the fix, S1 loses the election',
         caption:

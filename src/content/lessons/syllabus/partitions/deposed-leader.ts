@@ -18,7 +18,7 @@ export const deposedLeader: Lesson = {
     {
       id: 'two-copies',
       startMarker: 'two-copies',
-      text: 'S1 is the leader of term 1 and has appended x=1 to its log. S2 has stored and acknowledged the entry, so x=1 is on two of the five servers.',
+      text: 'S1 is the leader of term 1 and has appended x=1 to its log. S2 has stored and acknowledged the entry.',
       slide: {
         headline: 'x=1 is on two of the five servers',
         caption: 'S1 is the leader of term 1. S2 has stored and acknowledged the entry.',
@@ -28,7 +28,7 @@ export const deposedLeader: Lesson = {
     {
       id: 's2-leads',
       startMarker: 's2-leads',
-      text: 'S2 times out and wins the election for term 2 with votes from S4 and S5. S1 is now a deposed leader: it has been replaced by a leader with a higher term. However, no message from term 2 has reached S1 or S3 yet.',
+      text: 'S2 timed out, and S4 and S5 voted for it. S1 is now a deposed leader: it has been replaced by a leader with a higher term. However, no message from term 2 has reached S1 or S3 yet.',
       slide: {
         headline: 'S2 wins term 2, but S1 and S3 don’t know it',
         caption: 'S1 is now a deposed leader. No message from term 2 has reached S1 or S3.',
@@ -100,7 +100,7 @@ export const deposedLeader: Lesson = {
     {
       id: 'takes-y',
       startMarker: 'takes-y',
-      text: 'S1 still considers itself the leader, so it accepts another write, y=2, and sends the entry to all the other servers.',
+      text: 'S1 still considers itself the leader, so it sends the new entry to all the other servers.',
       slide: {
         headline: 'S1 accepts another write, y=2',
         caption: 'S1 still considers itself the leader.',
@@ -158,7 +158,7 @@ export const deposedLeader: Lesson = {
     {
       id: 's1-steps-down',
       startMarker: 's1-steps-down',
-      text: 'S4’s rejection carries term 2, so S1 updates its currentTerm to 2 and steps down (§5.1, rule TM-1).',
+      text: 'S4’s rejection carries a higher term than S1’s currentTerm, so S1 adopts that term and becomes a follower (§5.1, rule TM-1).',
       slide: {
         headline: 'S1 learns of term 2 and steps down',
         caption: 'S4’s rejection carries term 2, so S1 updates its currentTerm and becomes a follower.',
@@ -173,7 +173,7 @@ export const deposedLeader: Lesson = {
     {
       id: 's3-log',
       startMarker: 'takes-z',
-      text: 'S2 appends z=3 at index 2. Written as a list of terms, S2’s log is 1 2 and S3’s log is 1 1. S2’s AppendEntries RPCs are about to reach S3.',
+      text: 'Written as a list of terms, S2’s log is 1 2 and S3’s log is 1 1. S2’s AppendEntries RPCs are about to reach S3.',
       slide: {
         headline: 'S2 appends z=3 at index 2',
         caption: '',

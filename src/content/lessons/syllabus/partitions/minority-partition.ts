@@ -24,7 +24,7 @@ export const minorityPartition: Lesson = {
     {
       id: 'one-leader',
       startMarker: 's1-leads',
-      text: 'S1 is the leader of term 1, and all five servers voted for it.',
+      text: 'All five servers voted for it.',
       slide: {
         headline: 'S1 is the leader of term 1',
         caption: 'All five servers voted for S1, and they can all reach each other.',
@@ -34,7 +34,7 @@ export const minorityPartition: Lesson = {
     {
       id: 'cut',
       startMarker: 's1-takes',
-      text: 'A network partition separates S1 and S2 from S3, S4 and S5. S1 is now in a minority partition, a group with fewer than half of the servers. A client sends x=1 to S1, which appends the write to its log.',
+      text: 'S1 and S2 are separated from S3, S4 and S5. They form a minority partition, a group with fewer than half of the servers. A client sends x=1 to S1, which appends the write to its log.',
       slide: {
         headline: 'A partition leaves the leader in the minority',
         caption:
@@ -44,7 +44,7 @@ export const minorityPartition: Lesson = {
     },
     {
       id: 'who-can-win',
-      text: 'S1’s heartbeats cannot cross the partition. Suppose that any of the followers could time out next.',
+      text: 'That includes S1’s heartbeats. Suppose that any of the followers could time out next.',
       slide: {
         headline: 'No message can cross the partition',
         caption: 'Suppose that any follower could time out next.',
@@ -94,7 +94,7 @@ export const minorityPartition: Lesson = {
     },
     {
       id: 'two-leaders',
-      text: 'The cluster now has two leaders: S1 in term 1 and S3 in term 2. Raft allows leaders of different terms to coexist, because Election Safety requires only that each term has at most one leader (§5.2). The real danger would be split brain, in which both sides of the partition commit conflicting writes.',
+      text: 'S1 leads term 1, and S3 leads term 2. Raft allows this, because Election Safety requires only that each term has at most one leader (§5.2). The real danger would be split brain, in which both sides of the partition commit conflicting writes.',
       slide: {
         headline: 'Two leaders coexist, in different terms',
         caption:
@@ -107,7 +107,7 @@ export const minorityPartition: Lesson = {
     {
       id: 'who-commits',
       startMarker: 's3-takes',
-      text: 'A client sends x=2 to S3. Each leader now has its own entry at index 1 and tries to replicate that entry with AppendEntries.',
+      text: 'A client has sent x=2 to S3. Both leaders try to replicate their entries with AppendEntries.',
       slide: {
         headline: 'Each leader has its own entry at index 1',
         caption: 'A client sends x=2 to S3.',
@@ -164,7 +164,7 @@ export const minorityPartition: Lesson = {
     {
       id: 'healed',
       startMarker: 'repair-sent',
-      text: 'The partition heals. S1 is still the leader of term 1, and S3’s next AppendEntries is about to reach it.',
+      text: 'S1 is still the leader of term 1, and S3’s next AppendEntries is about to reach it.',
       slide: {
         headline: 'The partition heals',
         caption: 'S1 is still the leader of term 1.',
@@ -199,7 +199,7 @@ export const minorityPartition: Lesson = {
     {
       id: 'clients',
       startMarker: 'done-told',
-      text: 'S3 tells the client that x=2 succeeded, and S1 reports that the outcome of x=1 is unknown.',
+      text: 'S3’s write reached a majority. S1 stepped down before its write was committed, so it can’t tell the client whether that write will take effect.',
       slide: {
         headline: 'x=2 succeeds, and the outcome of x=1 is unknown',
         caption:

@@ -36,7 +36,7 @@ export const clusterSizes: Lesson = {
     {
       id: 'two-minus-one',
       startMarker: 'sent',
-      text: 'S2 crashes, and a client sends x=2 to S1, which is still the leader.',
+      text: 'S2 is down, and a client sends x=2 to S1, which is still the leader.',
       slide: {
         headline: 'One of the two servers crashes',
         caption: 'A client sends x=2 to S1, which is still the leader.',
@@ -92,7 +92,7 @@ export const clusterSizes: Lesson = {
       id: 'two-stop',
       startMarker: 'gave-up',
       jumpsToStartMarker: true,
-      text: 'The client gives up after one second. S1 is still the leader of term 1, but x=2 remains uncommitted.',
+      text: 'The client gives up after one second. Without S2, x=2 remains uncommitted.',
       slide: {
         headline: 'S1 is still the leader, but the write is stuck',
         caption: 'The client gives up after one second, and x=2 remains uncommitted.',
@@ -104,7 +104,7 @@ export const clusterSizes: Lesson = {
       run: 'three',
       startMarker: 's1-down',
       jumpsToStartMarker: true,
-      text: 'The next cluster has three servers, and all three have stored x=1. The leader, S1, now crashes and stays down.',
+      text: 'All three servers have stored x=1. S1 stays down.',
       slide: {
         headline: 'Three servers: the leader crashes',
         caption: 'All three servers have stored x=1, and S1 stays down.',
@@ -151,7 +151,7 @@ export const clusterSizes: Lesson = {
     {
       id: 'three-write',
       startMarker: 'second-write',
-      text: 'The write x=2 is committed once the two remaining servers have stored it. The client noticed only a short delay.',
+      text: 'The two remaining servers are a majority. The client noticed only a short delay.',
       slide: {
         headline: 'Two of three servers are enough to commit x=2',
         caption: 'The two remaining servers store the entry. The client notices only a short delay.',
@@ -164,7 +164,7 @@ export const clusterSizes: Lesson = {
       run: 'four',
       startMarker: 'three-copies',
       jumpsToStartMarker: true,
-      text: 'The last cluster has four servers, and S4 is down. A write still succeeds because the other three servers store it, so a four-server cluster also tolerates one failure.',
+      text: 'The last cluster has four servers, and S4 is down. A write still succeeds because the other three servers store it.',
       slide: {
         headline: 'Four servers also tolerate one failure',
         caption: 'S4 is down. A majority of four is three, so the write needs all of the other servers.',
@@ -174,7 +174,7 @@ export const clusterSizes: Lesson = {
     {
       id: 'halves',
       startMarker: 'sent-again',
-      text: 'S4 has restarted, but a network partition now separates S1 and S2 from S3 and S4. A client sends a write to S1.',
+      text: 'S4 has restarted, but S1 and S2 can’t reach S3 and S4. A client sends a write to S1.',
       slide: {
         headline: 'A partition splits four servers in half',
         caption: 'S4 has restarted, and a client sends a write to S1.',

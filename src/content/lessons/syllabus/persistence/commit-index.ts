@@ -36,7 +36,7 @@ export const commitIndexAndRestarts: Lesson = {
     {
       id: 'late-message',
       startMarker: 'overtaken',
-      text: 'After two more writes, a newer AppendEntries with leaderCommit 3 overtakes the delayed one. S3 stores three entries and advances commitIndex to 3. The delayed message, with leaderCommit 1, arrives next.',
+      text: 'After two more writes, an AppendEntries with leaderCommit 3 reaches S3, which stores three entries and advances commitIndex to 3. The message with leaderCommit 1 arrives next.',
       slide: {
         headline: 'A newer message overtakes the delayed one',
         caption: 'S3 has already received leaderCommit 3.',
@@ -104,7 +104,7 @@ export const commitIndexAndRestarts: Lesson = {
     {
       id: 'all-down',
       startMarker: 'all-down',
-      text: 'All three servers crash at the same time. Each server will restart with only the persistent state listed in Figure 2 of the paper.',
+      text: 'Each server will restart with only the persistent state listed in Figure 2 of the paper.',
       slide: {
         headline: 'All three servers crash',
         caption: 'Each server had commitIndex 2, and will restart with only its persistent state.',
@@ -145,7 +145,7 @@ export const commitIndexAndRestarts: Lesson = {
     {
       id: 'which-entry',
       startMarker: 's2-leads',
-      text: 'S2 becomes the leader of term 2 and immediately appends a no-op. S2 does not know yet which entries are committed.',
+      text: 'S2 does not know yet which entries are committed.',
       slide: {
         headline: 'S2 wins term 2 and appends a no-op',
         caption: 'S2 does not know yet which entries are committed.',
@@ -181,7 +181,7 @@ export const commitIndexAndRestarts: Lesson = {
     {
       id: 'summary',
       startMarker: 'known-again',
-      text: 'A server does not need to persist commitIndex, because the value can be recovered after a restart. Once an entry from the new leader’s term is committed, the leader advances commitIndex and passes the new value to the followers (dissertation §3.8).',
+      text: 'A server therefore does not need to persist it. Once an entry from the new leader’s term is committed, the leader advances commitIndex and passes the new value to the followers (dissertation §3.8).',
       slide: {
         headline: 'commitIndex can be recovered after a restart',
         caption:

@@ -85,7 +85,7 @@ export const persistentState: Lesson = {
     {
       id: 'what-is-removed',
       startMarker: 's3-commits',
-      text: 'In this new example, S2 lost x=1 and elected S3, which has since replicated x=2. S3’s AppendEntries is about to reach S1.',
+      text: 'S2 lost x=1 and elected S3, which has since replicated x=2. S3’s AppendEntries is about to reach S1.',
       jumpsToStartMarker: true,
       slide: {
         headline: 'S3 and S2 store x=2 at index 1',
@@ -106,7 +106,7 @@ export const persistentState: Lesson = {
         hint: 'Which leader has the higher term, S1 or S3?',
         playUntilMarker: 'erased',
         because:
-          'The later leader’s entry replaces a conflicting one, so S1 deletes a write that it had confirmed. One lost replica was enough to violate Leader Completeness (§5.4).',
+          'The later leader’s entry replaces a conflicting one, even the committed x=1. One lost replica was enough to violate Leader Completeness (§5.4).',
         answerSlide: {
           headline: 'S1 deletes x=1, a write that it had confirmed',
           caption: 'S3 has the higher term, so its entry replaces S1’s.',
@@ -119,7 +119,7 @@ export const persistentState: Lesson = {
       id: 'summary',
       startMarker: 's2-down',
       jumpsToStartMarker: true,
-      text: 'currentTerm, votedFor and the log are the persistent state. A server writes them to stable storage, such as a disk, before it replies to a request.',
+      text: 'These three are the persistent state. A server writes them to stable storage, such as a disk, before it replies to a request.',
       more: 'A server saves a new term and its vote together, because a crash between two writes could pair a term with the wrong vote. A leader saves an entry before it counts its own copy. A server that has lost any of this state must not rejoin under its old identity (dissertation §3.8).',
       slide: {
         headline: 'currentTerm, votedFor and the log must be on disk',
@@ -132,7 +132,7 @@ export const persistentState: Lesson = {
     },
     {
       id: 'volatile-state',
-      text: 'These disks work. S1 has applied x=1, and is about to crash and restart.',
+      text: 'These disks work, and S1 has applied x=1.',
       run: 'workingDisks',
       startMarker: 'committed',
       jumpsToStartMarker: true,

@@ -53,9 +53,7 @@ export const fastLogBacktracking: Lesson = {
     },
     {
       id: 'too-short',
-      text:
-        'S1 has repaired S2’s log. Next is S3, whose log ends at index 4. Without fast log backtracking, S3 ' +
-        'rejected six AppendEntries RPCs.',
+      text: 'S1 has repaired S2’s log. Next is S3, which without fast log backtracking rejected six AppendEntries RPCs.',
       slide: {
         headline: 'S3’s log ends at index 4',
         caption: 'Without fast log backtracking, S3 rejected six AppendEntries RPCs.',
@@ -101,8 +99,8 @@ export const fastLogBacktracking: Lesson = {
       id: 'two-refusals',
       startMarker: 'e-repaired',
       text:
-        'S6 rejected two RPCs. The first rejection reported where S6’s log ends, and the second reported where ' +
-        'its entries from term 4 begin.',
+        'The first rejection reported where S6’s log ends, and the second reported where its entries from term 4 ' +
+        'begin.',
       slide: {
         headline: 'S6 needs two rejections instead of five',
         caption:
@@ -113,7 +111,7 @@ export const fastLogBacktracking: Lesson = {
     },
     {
       id: 'what-remains',
-      text: 'S1 repairs S7’s log last. S7 has eleven entries, one more than S1. The two logs differ starting at index 4.',
+      text: 'S1 repairs S7’s log last. S7 has eleven entries, one more than S1.',
       slide: {
         headline: 'S7’s log differs from S1’s after index 3',
         caption: 'S7 has eleven entries, one more than S1.',
@@ -162,7 +160,7 @@ export const fastLogBacktracking: Lesson = {
     {
       id: 'who-removes',
       startMarker: 'written',
-      text: 'S1 receives its first write of term 8, appends it as entry 11 and sends it to every follower.',
+      text: 'S1 has appended a client’s write as entry 11, and every follower will receive it.',
       slide: {
         headline: 'S1 sends its first entry of term 8',
         caption: 'S1 has appended a new write as entry 11.',
@@ -200,8 +198,8 @@ export const fastLogBacktracking: Lesson = {
         hint: 'Which followers already have an entry at index 11?',
         playUntilMarker: 'all-equal',
         because:
-          'S4 and S5 each had a conflicting entry at index 11. They deleted that entry and any entries after it, ' +
-          'and then appended the leader’s entry.',
+          'S4 and S5 already had an entry from an earlier term at that index. They deleted it and any entries after ' +
+          'it, and then appended the leader’s entry.',
         answerSlide: {
           headline: 'Entry 11 conflicts with S4’s and S5’s entries',
           caption: 'S4 and S5 delete their entry 11 and everything after it, and then append the leader’s entry.',
@@ -214,9 +212,8 @@ export const fastLogBacktracking: Lesson = {
       startMarker: 'f-repaired',
       jumpsToStartMarker: true,
       text:
-        'Fast log backtracking produced the same logs with 6 rejections instead of 19. With or without this ' +
-        'optimization, a leader only appends to its own log, and the followers ' +
-        'change their logs to match the leader’s.',
+        'Fast log backtracking produced the same logs as the basic algorithm. With or without this optimization, a ' +
+        'leader only appends to its own log, and the followers change their logs to match the leader’s.',
       slide: {
         headline: 'The repair took 6 rejections instead of 19',
         caption:

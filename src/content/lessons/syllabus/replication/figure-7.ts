@@ -62,7 +62,7 @@ export const figure7: Lesson = {
     },
     {
       id: 'who-votes',
-      text: 'In the paper, S1 is the candidate. Its last entry has index 10 and term 6, and no server has voted in term 8.',
+      text: 'S1’s last entry has index 10 and term 6, and no server has voted in term 8.',
       slide: {
         headline: 'S1 will ask for votes in term 8',
         caption: 'Its RequestVote has lastLogIndex 10 and lastLogTerm 6. No server has voted in term 8 yet.',
@@ -148,7 +148,7 @@ export const figure7: Lesson = {
     },
     {
       id: 'one-too-many',
-      text: 'Back in the paper’s run, S4 has an extra, uncommitted entry at index 11. S1’s heartbeat has prevLogIndex 10 and no entries.',
+      text: 'That uncommitted entry is at index 11. S1’s heartbeat has prevLogIndex 10 and no entries.',
       more: 'Starting from prevLogIndex 10, S2 rejects one request, S3 rejects six and S7 rejects seven. S7 then replaces everything after index 3. A nextIndex that is too high or too low just costs extra messages. The paper describes a faster way to move back and calls it optional, because failures are rare.',
       startMarker: 'b-repaired',
       jumpsToStartMarker: true,

@@ -46,7 +46,7 @@ export const leaderCrashes: Lesson = {
     {
       id: 'on-one-disk',
       startMarker: 'on-one-disk',
-      text: 'S1 crashes, and all of its messages are lost, so x=1 exists only on S1’s disk.',
+      text: 'As a result, x=1 exists only on S1’s disk.',
       slide: {
         headline: 'S1 crashes, and its messages are lost',
         caption: 'The write x=1 now exists only on S1’s disk, and the client has received no response.',
@@ -57,7 +57,7 @@ export const leaderCrashes: Lesson = {
     {
       id: 'back-again',
       startMarker: 's1-restarts',
-      text: 'S2 has become the leader of term 2, and its entry y=2 is committed at index 1. S1 has now restarted with x=1 at index 1 of its own log.',
+      text: 'S2 has become the leader of term 2, and its entry y=2 is committed at index 1. S1 still has x=1 there.',
       slide: {
         headline: 'S1 restarts with a different entry 1',
         caption: 'S2 is now the leader of term 2, and its entry y=2 is committed.',
@@ -99,7 +99,7 @@ export const leaderCrashes: Lesson = {
       id: 'second-ending',
       run: 'survives',
       startMarker: 's1-crashes',
-      text: 'In the second case, S2 stores x=1 before S1 crashes. As in the first case, the client has received no response.',
+      text: 'As in the first case, the client has received no response.',
       slide: {
         headline: 'Case 2: S2 stores x=1 before S1 crashes',
         caption: 'Two of the five servers have x=1. As in the first case, the client has received no response.',
@@ -109,7 +109,7 @@ export const leaderCrashes: Lesson = {
     {
       id: 'on-a-majority',
       startMarker: 's2-leads',
-      text: 'S2 becomes the leader of term 2 and is about to replicate x=1 to S3 and S4. S2 will then know of three copies of x=1, including its own.',
+      text: 'In term 2, S2 is about to replicate x=1 to S3 and S4. S2 will then know of three copies of x=1, including its own.',
       slide: {
         headline: 'S2 becomes the leader with x=1 in its log',
         caption: 'S2 is about to replicate x=1 in term 2.',
@@ -167,7 +167,7 @@ export const leaderCrashes: Lesson = {
       id: 'third-ending',
       run: 'dies',
       startMarker: 's3-leads',
-      text: 'In the third case, S2 again stores x=1 before S1 crashes, but S3 wins the election for term 2. S4 and S5 voted for S3, and none of these three servers has x=1.',
+      text: 'S2 again stores x=1 before S1 crashes, but S3 wins the election for term 2. S4 and S5 voted for S3, and none of these three servers has x=1.',
       slide: {
         headline: 'Case 3: the new leader doesn’t have x=1',
         caption:
@@ -177,7 +177,7 @@ export const leaderCrashes: Lesson = {
     },
     {
       id: 'heartbeat',
-      text: 'S3 sends its first heartbeat to S2.',
+      text: 'The heartbeat carries no entries.',
       slide: {
         headline: 'S3 sends its first heartbeat to S2',
         caption: '',
@@ -221,7 +221,7 @@ export const leaderCrashes: Lesson = {
     {
       id: 'removed',
       startMarker: 'x-removed',
-      text: 'S3 appends y=2 at index 1 in term 2 and sends it to S2. This entry conflicts with x=1, so S2 finally deletes x=1.',
+      text: 'S3 has appended y=2 at index 1 in term 2 and sent it to S2. S2’s entry at that index was from term 1.',
       slide: {
         headline: 'A conflicting entry makes S2 delete x=1',
         caption:

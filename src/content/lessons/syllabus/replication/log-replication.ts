@@ -31,7 +31,7 @@ export const logReplication: Lesson = {
     {
       id: 'leader',
       startMarker: 's1-leads',
-      text: 'This lesson follows one write through log replication, the process by which the leader copies its entries to the followers (§5.3). S1 is the leader of term 1, and all the logs are empty. Messages are delivered one at a time so that you can follow each of them.',
+      text: 'This lesson follows one write through log replication, the process by which the leader copies its entries to the followers (§5.3). The cluster is in term 1. Messages are delivered one at a time so that you can follow each of them.',
       slide: {
         headline: 'S1 is the leader, and every log is empty',
         caption:
@@ -43,7 +43,7 @@ export const logReplication: Lesson = {
     {
       id: 'appended',
       startMarker: 'appended',
-      text: 'A client sends the write x=1. S1 appends the command to its own log as entry 1 (§5.3, rule LR-1), and then sends the entry to all four followers in AppendEntries RPCs.',
+      text: 'The client’s write becomes entry 1 of S1’s own log (§5.3, rule LR-1). Each of the four followers gets the entry in an AppendEntries RPC.',
       slide: {
         headline: 'The leader appends x=1 and sends it out',
         caption:
@@ -105,7 +105,7 @@ export const logReplication: Lesson = {
     },
     {
       id: 'who-applied',
-      text: 'S1 has advanced commitIndex to 1 and has sent its response to the client. A server applies an entry by executing the entry’s command on its state machine, and it records the index of the last entry applied in lastApplied.',
+      text: 'S1 has advanced commitIndex to 1. A server applies an entry by executing its command on the state machine, and records that entry’s index in lastApplied.',
       slide: {
         headline: 'S1 has sent its response to the client',
         caption: 'A server applies an entry by executing its command.',
@@ -146,7 +146,7 @@ export const logReplication: Lesson = {
     {
       id: 'still-unknown',
       startMarker: 'everywhere',
-      text: 'All five servers have now stored entry 1, but S1 is still the only server that knows the entry is committed.',
+      text: 'S1 is still the only server that knows that entry 1 is committed.',
       slide: {
         headline: 'All five store x=1, but only S1 has applied it',
         caption:
@@ -158,7 +158,7 @@ export const logReplication: Lesson = {
     },
     {
       id: 'what-tells-them',
-      text: 'S1 is about to send its next heartbeat, an AppendEntries RPC with no entries.',
+      text: 'A heartbeat is an AppendEntries RPC with no entries.',
       slide: {
         headline: 'S1 is about to send a heartbeat',
         caption: 'A heartbeat is an AppendEntries RPC with no entries.',

@@ -26,7 +26,7 @@ export const slowFollower: Lesson = {
     {
       id: 'leader',
       startMarker: 's1-leads',
-      text: 'S1 is the leader of term 1, and all five servers are up.',
+      text: 'The cluster is in term 1, and no client has sent a write yet.',
       slide: {
         headline: 'All five servers are up, and S1 is the leader',
         caption: 'S1 is the leader of term 1 and handles the client’s writes. One of the followers is about to crash.',
@@ -37,7 +37,7 @@ export const slowFollower: Lesson = {
     {
       id: 'what-it-waits-for',
       startMarker: 's5-crashes',
-      text: 'S5 crashes just before a client sends the write x=1 to S1.',
+      text: 'A client sends x=1 to S1, the leader.',
       slide: {
         headline: 'S5 crashes just before a write',
         caption: 'A client is about to send x=1 to S1.',
@@ -81,7 +81,7 @@ export const slowFollower: Lesson = {
     {
       id: 'five-writes',
       startMarker: 'five-commits',
-      text: 'Four more writes are committed in the same way. S5 is still down, so it has missed all five entries.',
+      text: 'The other four writes needed just a majority too. S5 is still down, so it has missed all five entries.',
       slide: {
         headline: 'Five writes are committed without S5',
         caption:
@@ -93,7 +93,7 @@ export const slowFollower: Lesson = {
     {
       id: 'catches-up',
       startMarker: 's5-restarts',
-      text: 'S5 restarts, and its log is still empty. The clients send no more writes.',
+      text: 'The clients send no more writes.',
       slide: {
         headline: 'S5 restarts with an empty log',
         caption: 'The clients send no more writes.',

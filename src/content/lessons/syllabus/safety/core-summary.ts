@@ -65,7 +65,7 @@ export const coreSummary: Lesson = {
     },
     {
       id: 'safety',
-      text: 'In this new example, a committed entry has survived a change of leader. Majorities overlap, and voters reject a candidate whose log is less up-to-date. With the commit rule, every later leader therefore has every committed entry (§5.4).',
+      text: 'Majorities overlap, and voters reject a candidate whose log is less up-to-date. With the commit rule, every later leader therefore has every committed entry (§5.4).',
       run: 'main',
       startMarker: 'done-again',
       jumpsToStartMarker: true,

@@ -28,7 +28,7 @@ export const figure8WithCommitRule: Lesson = {
     {
       id: 'a',
       startMarker: 'two-copies',
-      text: 'Figure 8 of the paper has five stages. In (a), S1 leads term 2 and has replicated x=A to S2.',
+      text: 'Figure 8 of the paper has five stages. In the first, S1 leads term 2, and S2 has stored its entry.',
       slide: {
         headline: '(a) S1 replicates x=A to one follower',
         caption:
@@ -72,7 +72,7 @@ export const figure8WithCommitRule: Lesson = {
       id: 'rule-on',
       startMarker: 'third-copy',
       jumpsToStartMarker: true,
-      text: 'In the paper, S5 created x=B in term 3. In (c), S5 crashes. S1 restarts, wins term 4 and copies x=A to S3. A majority now stores x=A.',
+      text: 'In the paper, S5 created x=B in term 3, and now it crashes. S1 restarts, wins term 4 and copies x=A to S3.',
       slide: {
         headline: '(c) S1 returns and puts x=A on a majority',
         caption:
@@ -111,7 +111,7 @@ export const figure8WithCommitRule: Lesson = {
       run: 'ruleEnabled',
       startMarker: 'third-copy',
       jumpsToStartMarker: true,
-      text: 'Back in stage (c), S1’s restart has reset its commitIndex to 0. S2’s reply will tell S1 that x=A has three replicas.',
+      text: 'In stage (c), S1’s restart has reset its commitIndex to 0. S2’s reply is on its way.',
       more: 'It makes no difference that S1 itself created x=A. S1 did that as the leader of term 2, but made the third replica as the leader of term 4, after S5 had created x=B.',
       slide: {
         headline: 'S1 is about to learn of three replicas of x=A',
@@ -167,7 +167,7 @@ export const figure8WithCommitRule: Lesson = {
     {
       id: 'harmless',
       startMarker: 's2-overwritten',
-      text: 'In (d), S1 crashes, and S5 wins with its more up-to-date log and overwrites x=A. That is harmless: no server applied x=A, and no client was told that it succeeded.',
+      text: 'S1 has crashed, and S5 had a more up-to-date log than its voters. The loss is harmless: no server applied x=A, and no client was told that it succeeded.',
       slide: {
         headline: '(d) S5 wins and overwrites the uncommitted x=A',
         caption:
@@ -194,7 +194,7 @@ export const figure8WithCommitRule: Lesson = {
     {
       id: 'how-far',
       formerIds: ['e'],
-      text: 'Stage (e) is another way to continue from (c). S1 appends y=C in term 4, and sends it to S2 and S3.',
+      text: 'This is another way to continue from (c). The entry is y=C, from term 4, and S1 sends it to S2 and S3.',
       more: 'To check a set of logs, find the servers whose logs are at least as up-to-date as those of a majority. Only they can win the next election, and an entry that one of them lacks is not safe. Here they all have x=A, and S5 could get only S4’s vote and its own.',
       startMarker: 'c-appended',
       jumpsToStartMarker: true,
@@ -273,7 +273,7 @@ export const figure8WithCommitRule: Lesson = {
     {
       id: 'summary',
       startMarker: 'end',
-      text: 'Back after (e), S2 wins term 5. It needs an entry from that term to advance commitIndex, so it appends a no-op, an entry without a command (§8). Once a majority stores the no-op, commitIndex covers entries 2 and 3 too.',
+      text: 'After (e), S2 wins term 5. It needs an entry from that term to advance commitIndex, so it appends a no-op, an entry without a command (§8). Once a majority stores the no-op, commitIndex covers entries 2 and 3 too.',
       jumpsToStartMarker: true,
       run: 'noOp',
       slide: {

@@ -52,7 +52,7 @@ export const figure8WithThreeServers: Lesson = {
     {
       id: 'third-election',
       startMarker: 's1-leads-again',
-      text: 'S2 crashes. S1 restarts and wins the election for term 4 with S3’s vote. S1 is about to send x=A to S3.',
+      text: 'S2 has crashed, and S1 has restarted and won S3’s vote. S1 is about to send x=A to S3.',
       slide: {
         headline: 'S1 returns as the leader of term 4',
         caption: 'S2 crashes, and S1 wins with S3’s vote. S1 is about to send x=A to S3.',
@@ -62,7 +62,7 @@ export const figure8WithThreeServers: Lesson = {
     {
       id: 'who-can-overwrite',
       startMarker: 'counted',
-      text: 'S3 has stored x=A, so the entry is on two of the three servers. S1 advances commitIndex too early and applies x=A. Next, S1 will crash. Any server that is down can restart.',
+      text: 'When S3 stored x=A, S1 advanced commitIndex too early. Next, S1 will crash. Any server that is down can restart.',
       slide: {
         headline: 'x=A is on two of three servers, and S1 applies it',
         caption: 'Next, S1 will crash. Any server that is down can restart.',
@@ -104,7 +104,7 @@ export const figure8WithThreeServers: Lesson = {
     },
     {
       id: 'fourth-election',
-      text: 'Since entry 1 was committed, there have been four successful elections, and S2 won the latest one. As the leader of term 5, S2 now sends its own entry 2 to S3.',
+      text: 'Four elections have succeeded since entry 1 was committed. S2 now sends its own entry 2 to S3.',
       slide: {
         headline: 'S2 leads term 5 after the fourth election',
         caption: 'S2 now sends its own entry 2 to S3.',
@@ -146,8 +146,8 @@ export const figure8WithThreeServers: Lesson = {
       id: 'fewest',
       startMarker: 'end',
       text:
-        'In this run, a three-server cluster lost an applied entry after four successful elections. The first of those elections chose the leader that created x=A. The model checker found no ' +
-        'run that does it with fewer elections.',
+        'The first of them chose the leader that created x=A. The model checker found no run in which three ' +
+        'servers lose an applied entry with fewer elections.',
       slide: {
         headline: 'Losing the entry takes four successful elections',
         caption: 'The leaders of terms 2 to 5 were S1, S2, S1 and S2. The model checker found no run that needs fewer.',
@@ -232,8 +232,8 @@ export const figure8WithThreeServers: Lesson = {
       id: 'three-gone',
       startMarker: 'overwritten',
       text:
-        'S5 overwrites x=A on S2, S3 and S4. No safety property is violated, because x=A was not committed and ' +
-        'no client was told that the write succeeded.',
+        'S2, S3 and S4 now have x=B instead. No safety property is violated, because x=A was not committed and no ' +
+        'client was told that the write succeeded.',
       slide: {
         headline: 'S5 overwrites x=A on three servers',
         caption:

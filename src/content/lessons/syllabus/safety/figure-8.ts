@@ -36,7 +36,7 @@ export const figure8: Lesson = {
     {
       id: 'a',
       startMarker: 'two-copies',
-      text: '(a) S1 is the leader of term 2. It has replicated entry 2 (x=A) to S2.',
+      text: 'S1 is the leader of term 2, and S2 now has its entry 2.',
       slide: {
         headline: '(a) S1 replicates x=A to one follower',
         caption: 'S1 is the leader of term 2. Entry 2 is on two of the five servers.',
@@ -53,8 +53,8 @@ export const figure8: Lesson = {
       id: 'b',
       startMarker: 's5-appends',
       text:
-        '(b) S1 crashes. S5 wins the election for term 3 with votes from S3 and S4, and appends x=B at index 2. ' +
-        'No other server has received x=B yet.',
+        'S1 has crashed, and S5 has won the election for term 3 with votes from S3 and S4. No other server has ' +
+        'received S5’s entry 2 yet.',
       slide: {
         headline: '(b) S5 appends x=B at the same index',
         caption: 'S1 crashes, and S5 wins term 3 with votes from S3 and S4. No other server receives x=B.',
@@ -65,7 +65,7 @@ export const figure8: Lesson = {
       id: 'c',
       startMarker: 'third-copy',
       text:
-        '(c) S5 crashes. S1 restarts, wins the election for term 4 and continues to replicate its log. S3 has ' +
+        'S5 has crashed. S1 has restarted, won the election for term 4 and continued to replicate its log. S3 has ' +
         'just stored entry 2 from term 2.',
       slide: {
         headline: '(c) S1 returns and puts x=A on a majority',
@@ -82,7 +82,7 @@ export const figure8: Lesson = {
     },
     {
       id: 'counts',
-      text: 'S2 is about to acknowledge entry 2 again. S1 will then know that entry 2 is stored on three servers.',
+      text: 'S2 is about to acknowledge entry 2 again.',
       slide: {
         headline: 'S1 is about to learn of three replicas of x=A',
         caption: 'S2 is about to acknowledge entry 2 again.',
@@ -198,7 +198,7 @@ export const figure8: Lesson = {
     },
     {
       id: 'd',
-      text: '(d) S5 is the leader of term 5, and its log does not contain x=A. S5 now replicates its log to S2 and S3.',
+      text: 'That leader is S5, which now replicates its log to S2 and S3.',
       slide: {
         headline: '(d) The leader of term 5 does not have x=A',
         caption: 'S5 now replicates its log to S2 and S3.',

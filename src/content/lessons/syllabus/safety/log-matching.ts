@@ -48,7 +48,7 @@ export const logMatching: Lesson = {
     },
     {
       id: 'same-prefix',
-      text: 'In this new example, the consistency check is on. It gives Raft the Log Matching property (§5.3): if two logs have an entry with the same index and term, they are identical up to and including that entry.',
+      text: 'Now the consistency check is on. It gives Raft this property (§5.3): if two logs have an entry with the same index and term, they are identical up to and including that entry.',
       more: 'S1’s entry 2 has a different term, so the property says nothing about that entry.',
       run: 'main',
       startMarker: 'second-stored',
@@ -86,7 +86,7 @@ export const logMatching: Lesson = {
     {
       id: 'possible-logs',
       formerIds: ['shape-of-a-log'],
-      text: 'Three tests expose impossible logs: a log has no gaps, its terms never decrease, and Log Matching holds. S3’s terms are 1, 2, 3.',
+      text: 'Three tests expose impossible logs: a log has no gaps, its terms never decrease, and Log Matching holds.',
       more: 'The consistency check prevents gaps. Terms never decrease, because a leader’s term is at least as high as any in its log. A log can skip a term, because a term can end without any entries. Where two logs conflict, the entry with the earlier term was not committed before the later term, or that term’s leader would have had it. That entry can still be committed afterward, as in Figure 8(e).',
       jumpsToStartMarker: true,
       slide: {
@@ -122,7 +122,7 @@ export const logMatching: Lesson = {
         },
         playUntilMarker: 'repaired',
         because:
-          'Logs that share entry 3 must share entry 2, which rules out 1, 3, 3. Likewise, S1 gets entry 3 only together with S3’s entry 2.',
+          'Log Matching rules out 1, 3, 3, which has the same last entry as S3’s log but differs before it. Likewise, S1 gets entry 3 only together with S3’s entry 2.',
         answerSlide: {
           headline: 'Logs that share entry 3 must also share entry 2',
           caption:
@@ -167,7 +167,7 @@ export const logMatching: Lesson = {
     },
     {
       id: 'base-case',
-      text: 'Back in the earlier run, the logs start out empty, so Log Matching holds. That is the base case of a proof by induction that checking one entry suffices.',
+      text: 'Log Matching therefore holds at the start. That begins a proof by induction that checking one entry suffices.',
       startMarker: 'empty',
       jumpsToStartMarker: true,
       run: 'main',
@@ -180,7 +180,7 @@ export const logMatching: Lesson = {
     },
     {
       id: 'inductive-step',
-      text: 'Each append preserves Log Matching. The check finds S2’s entry 1 in S3’s log, so by induction the logs match that far. Copying entry 2 extends the match.',
+      text: 'The check finds S2’s entry 1 in S3’s log, so by induction the logs match that far. After S3 copies entry 2, Log Matching still holds.',
       startMarker: 'second-stored',
       jumpsToStartMarker: true,
       slide: {
@@ -223,7 +223,7 @@ export const logMatching: Lesson = {
     },
     {
       id: 'electable-leaders',
-      text: 'In this new example, S3 can’t have [1, 3] beside the two longer logs, because S1 and S2 would both deny it their votes. This is a fourth test for impossible logs: each term’s leader needed a majority that could vote for it.',
+      text: 'S3 can’t have [1, 3] beside the two longer logs, because S1 and S2 would both deny it their votes. This is a fourth test for impossible logs: each term’s leader needed a majority that could vote for it.',
       startMarker: 'second-entry',
       jumpsToStartMarker: true,
       slide: {

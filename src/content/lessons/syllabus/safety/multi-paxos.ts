@@ -70,7 +70,7 @@ export const multiPaxos: Lesson = {
         },
         playUntilMarker: 'repaired',
         because:
-          'A Raft entry keeps its term, whether or not it is committed. That makes logs easy to compare, but it is also why a new leader must wait for an entry from its own term (§5.4.2). Multi-Paxos renumbers the entry instead, so it needs no special case for old entries.',
+          'Raft does not renumber an entry, whether or not it is committed. That makes logs easy to compare, but it is also why a new leader must wait for an entry from its own term (§5.4.2). Multi-Paxos renumbers the entry instead, so it needs no special case for old entries.',
         answerSlide: {
           headline: 'A Raft entry keeps its original term',
           caption:
@@ -81,7 +81,7 @@ export const multiPaxos: Lesson = {
     },
     {
       id: 'gaps',
-      text: 'The third difference is order. Classic Multi-Paxos can commit entries in any order, so its logs can have gaps, although it still applies entries in order. Raft’s logs have no gaps. Overall, Multi-Paxos leaves more choices to the implementer, and Raft makes those choices itself in order to be easier to understand. Their performance is similar (§9.3).',
+      text: 'The third difference is order. Classic Multi-Paxos can commit entries in any order, so its logs can have gaps, although it still applies entries in order. Overall, Multi-Paxos leaves more choices to the implementer, and Raft makes those choices itself in order to be easier to understand. Their performance is similar (§9.3).',
       startMarker: 'end',
       slide: {
         headline: 'Raft allows no gaps, and leaves fewer choices open',

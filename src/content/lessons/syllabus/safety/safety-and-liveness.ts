@@ -18,7 +18,7 @@ export const safetyAndLiveness: Lesson = {
     {
       id: 'split-vote',
       formerIds: ['random-timeouts'],
-      text: 'A split vote leaves a term without a leader. Random timeouts usually settle the next election (§5.2). But can elections keep failing forever?',
+      text: 'Random timeouts usually settle the next election (§5.2). But can elections keep failing forever?',
       more: 'Each server picks a new random election timeout for every election, here between 150 and 300 ms. One server usually times out well before the others and wins. Randomness makes another split vote unlikely, but not impossible.',
       startMarker: 'nobody-wins',
       slide: {
@@ -97,7 +97,7 @@ export const safetyAndLiveness: Lesson = {
     },
     {
       id: 'which-is-which',
-      text: 'In this new example, the cluster has a leader again. Suppose that its servers have one bug.',
+      text: 'This cluster has a leader. Suppose that its servers have one bug.',
       more: 'Voting for two candidates in one term, or leading a term without winning it, also threatens safety. A deadlock threatens only liveness.',
       startMarker: 'elected',
       jumpsToStartMarker: true,

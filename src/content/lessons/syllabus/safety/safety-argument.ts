@@ -37,7 +37,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'election-safety',
-      text: 'Election Safety: a term has at most one leader. S1 has won term 1. Majorities overlap, so S5 needs one of S1’s voters, and asks S3.',
+      text: 'S1 has won term 1. Majorities overlap, so S5 needs one of S1’s voters, and asks S3.',
       startMarker: 's1-leads',
       jumpsToStartMarker: true,
       slide: {
@@ -91,7 +91,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'append-only',
-      text: 'Leader Append-Only: a leader never overwrites or deletes entries in its log. Only followers do.',
+      text: 'A leader never overwrites or deletes entries in its log. Only followers do.',
       more: 'A new leader keeps even the uncommitted entries of earlier terms, and replicates them with their original terms.',
       startMarker: 'appended',
       jumpsToStartMarker: true,
@@ -111,7 +111,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'log-matching',
-      text: 'Log Matching: logs that share an entry are identical up to it. S1 and S2 share entry 2. By the first two properties, its index and term identify one command.',
+      text: 'Logs that share an entry are identical up to it. S1 and S2 share entry 2. By the first two properties, its index and term identify one command.',
       run: 'sharedEntry',
       startMarker: 'two-share',
       jumpsToStartMarker: true,
@@ -224,7 +224,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'overlap',
-      text: 'In this new example, a majority stores x=1, so every winner needs a voter from that majority. That starts the argument for Leader Completeness: leaders of later terms have every committed entry (§5.4.3).',
+      text: 'A majority stores x=1, so every winner needs a voter from that majority. That starts the argument for Leader Completeness: leaders of later terms have every committed entry (§5.4.3).',
       startMarker: 's4-voted',
       jumpsToStartMarker: true,
       slide: {
@@ -366,7 +366,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'commit-rule',
-      text: 'In Figure 8, S3 voted in term 3 before it stored x=A from term 2. S5 can still win without x=A.',
+      text: 'S3 voted in term 3, and x=A is from term 2. S5 can still win without x=A.',
       run: 'figure8',
       startMarker: 'third-copy',
       jumpsToStartMarker: true,
@@ -421,7 +421,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'state-machine-safety',
-      text: 'State Machine Safety: no two servers apply different entries at the same index.',
+      text: 'No two servers apply different entries at the same index.',
       more: 'A follower advances commitIndex only as far as a request has confirmed that its log matches the leader’s. Servers apply entries in index order, so they all execute the same commands in the same order.',
       run: 'main',
       startMarker: 's5-leads',
@@ -461,7 +461,7 @@ export const safetyArgument: Lesson = {
         },
         playUntilMarker: 'applied',
         because:
-          'A server applies only committed entries. Every later leader has those same entries, so no other entry can be applied in their place.',
+          'Every later leader has all committed entries, so once a server has applied one of them, no other entry can be applied in its place.',
         answerSlide: {
           headline: 'Servers apply only committed entries',
           caption: 'Every later leader has those same entries, so no other entry can be applied in their place.',

@@ -27,8 +27,8 @@ export const catchUpAfterCompaction: Lesson = {
       id: 'ten-entries',
       startMarker: 'ten-entries',
       text:
-        'S3 is isolated from the other two servers, and its log is empty. Meanwhile, ten writes that alternate ' +
-        'between the keys a and b have been committed, and S1 and S2 store them.',
+        'The writes alternate between the keys a and b. S1 and S2 store them, so they are committed, but S3’s log ' +
+        'is empty.',
       slide: {
         headline: 'S3 is isolated and misses ten writes',
         caption: 'S1 and S2 are a majority, so all ten entries are committed without S3.',
@@ -40,9 +40,9 @@ export const catchUpAfterCompaction: Lesson = {
       id: 'snapshot',
       startMarker: 'snapshot',
       text:
-        'S1 compacts its log by taking a snapshot up to entry 8. The snapshot replaces those eight entries with ' +
-        'the state that they produced: a=4 and b=4. Its lastIncludedIndex, the index of the last entry that it ' +
-        'covers, is 8. The snapshot also records the cluster’s configuration as of that entry.',
+        'S1 compacts its log. The snapshot holds the state that those eight entries produced: a=4 and b=4. Its ' +
+        'lastIncludedIndex, the index of the last entry that it covers, is 8. The snapshot also records the ' +
+        'cluster’s configuration as of that entry.',
       slide: {
         headline: 'S1 replaces entries 1 to 8 with a snapshot',
         caption: 'The snapshot holds the state that those entries produced, a=4 and b=4. Its lastIncludedIndex is 8.',
@@ -52,7 +52,7 @@ export const catchUpAfterCompaction: Lesson = {
     {
       id: 'entry-3',
       startMarker: 'healed',
-      text: 'The partition has healed. S1 is still the leader, and it has to bring S3’s empty log up to date.',
+      text: 'S1 is still the leader, and it has to bring S3’s empty log up to date.',
       slide: {
         headline: 'The partition heals, and S3 needs every entry',
         caption: 'S1 is still the leader, and has to bring S3’s empty log up to date.',
@@ -117,8 +117,8 @@ export const catchUpAfterCompaction: Lesson = {
       id: 'installed',
       startMarker: 'installed',
       text:
-        'All four chunks have arrived, and S3 has installed the snapshot. Its state machine contains a=4 and ' +
-        'b=4, just as if S3 had applied the first eight entries itself. S1’s log ends at entry 10.',
+        'S3’s state machine contains a=4 and b=4, just as if S3 had applied the first eight entries itself. S1’s ' +
+        'log ends at entry 10.',
       slide: {
         headline: 'S3 installs the snapshot after the last chunk',
         caption: 'S3’s state machine now contains a=4 and b=4, as if S3 had applied the entries itself.',

@@ -38,9 +38,8 @@ export const takingASnapshot: Lesson = {
       id: 'which-entries',
       startMarker: 'five-stored',
       text:
-        'S3 has stored entry 5 (a=3) but has not applied it yet. S3 is about to take a snapshot: it writes ' +
-        'its state machine to disk. It can then discard the entries that the snapshot covers, which is log ' +
-        'compaction (§7).',
+        'S3 has stored entry 5 (a=3) but has not applied it yet. To take a snapshot, it writes its state machine ' +
+        'to disk. It can then discard the entries that the snapshot covers, which is log compaction (§7).',
       slide: {
         headline: 'S3 is about to compact its log',
         caption: 'S3 will save its state machine to disk, and then discard the entries that it no longer needs.',
@@ -61,9 +60,9 @@ export const takingASnapshot: Lesson = {
         hint: 'Which entries has S3 applied to its state machine?',
         playUntilMarker: 's3-snapshot',
         because:
-          'A snapshot covers applied entries, so S3’s snapshot ends at entry 4 (SN-1). The snapshot records the ' +
-          'index and term of that entry as lastIncludedIndex and lastIncludedTerm. It also records the latest ' +
-          'configuration (the set of servers in the cluster) as of that entry. Once the snapshot is on disk, ' +
+          'S3’s state machine has the result of entries 1 to 4, so its snapshot covers those (SN-1). The snapshot ' +
+          'records the index and term of entry 4 as lastIncludedIndex and lastIncludedTerm. It also records the ' +
+          'latest configuration (the set of servers in the cluster) as of that entry. Once the snapshot is on disk, ' +
           'S3 discards entries 1 to 4 and keeps entry 5 (SN-2).',
         answerSlide: {
           headline: 'The snapshot ends at the last applied entry',
@@ -93,7 +92,7 @@ export const takingASnapshot: Lesson = {
       startMarker: 'healed',
       text:
         'S3’s recent replies were lost, so the leader, S1, does not know that S3 has any entries after index 2. ' +
-        'S1 is about to send entries 3 to 5 again in an AppendEntries RPC, but S3 has already discarded entries 3 and 4.',
+        'But S3 has already discarded entries 3 and 4.',
       slide: {
         headline: 'S1 is about to resend entries 3 to 5',
         caption: 'S3’s replies were lost, and S3 has already discarded entries 3 and 4.',
