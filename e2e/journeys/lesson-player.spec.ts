@@ -86,7 +86,7 @@ test('by keyboard only: the lesson from its first step to its last', async ({ pa
   await keyboard.moveFocusTo(lesson.submit);
   await keyboard.press('Enter');
   await lesson.expectPhase('explaining');
-  await expect(lesson.text).toContainText('Correct: 2');
+  await expect(lesson.text).toContainText(/^Correct\..*Your answer: 2/);
   await keyboard.press('Enter');
   await lesson.expectPhase('reading');
   await keyboard.press('Enter');

@@ -1,27 +1,45 @@
 import { join } from 'node:path';
-import type { Page } from 'playwright/test';
+import type { Page, ViewportSize } from 'playwright/test';
 import { runnerImport } from 'vite';
+import { lessonFromScenario } from '#content/lessons/from-scenario.ts';
 import { SYLLABUS_TOPICS } from '#content/lessons/topics.ts';
 import type { AnswerPrompt, Lesson } from '#content/lessons/types.ts';
+import type { LibraryScenario } from '#content/scenarios/index.ts';
+import { runScenarioWithHistory } from '#formats/scenario/index.ts';
+import { parseValidScenario } from '#formats/scenario/testing/scenarios.ts';
 import { findMessageMentions, findStateMentions, findUndrawn } from '#ui/components/slide/testing/mentions.ts';
 import { createTestWithSharedPage, expect } from '../../support/test.ts';
 
-const WIDTH = 390;
-const HEIGHTS = [844, 664] as const;
+const PHONE = { width: 390, height: 664 };
+const PHONE_SIZES = [{ width: 390, height: 844 }, PHONE];
+/** The smallest frames in docs/hosting.md. */
+const EMBED_SIZES = [
+  { width: 390, height: 540 },
+  { width: 640, height: 400 },
+];
+/** In an embed, the last options of these may need scrolling. Their pictures have seven servers, or two parts. */
+const TOO_LONG_FOR_EMBEDS = [
+  'figure-7?slide=1',
+  'figure-7?slide=6',
+  'figure-7-skipping?slide=1',
+  'split-vote?slide=4',
+  'lesson/safety-argument/log-matching',
+];
 
 const test = createTestWithSharedPage();
 test.use({
-  viewport: { width: WIDTH, height: HEIGHTS[0] },
+  viewport: PHONE,
   hasTouch: true,
   contextOptions: { reducedMotion: 'reduce' },
 });
 
+/** Only Vite can import the files of scenarios. */
+const importContent = async <Module>(folder: string): Promise<Module> =>
+  (await runnerImport<Module>(join(import.meta.dirname, `../../../src/content/${folder}/index.ts`))).module;
+
 let lessons: readonly Lesson[] = [];
 test.beforeAll(async () => {
-  if (lessons.length > 0) return;
-  // Only Vite can import the scenarios that the lessons contain.
-  const source = join(import.meta.dirname, '../../../src/content/lessons/index.ts');
-  lessons = (await runnerImport<{ LESSONS: readonly Lesson[] }>(source)).module.LESSONS;
+  if (lessons.length === 0) lessons = (await importContent<{ LESSONS: readonly Lesson[] }>('lessons')).LESSONS;
 });
 
 for (const { id: topic } of SYLLABUS_TOPICS)
@@ -36,6 +54,64 @@ for (const { id: topic } of SYLLABUS_TOPICS)
     expect(problems).toEqual([]);
   });
 
+test('on a phone, every question of a story is in view with its picture and its options', async ({ page }) => {
+  test.slow();
+  expect(await sweepQuestions(page, './', await storyQuestions(), [PHONE])).toEqual([]);
+});
+
+for (const kind of ['lesson', 'story'])
+  test(`in an embed, every question of a ${kind} is in view with its picture and its options`, async ({ page }) => {
+    test.slow();
+    const questions =
+      kind === 'story'
+        ? await storyQuestions()
+        : lessons.flatMap((lesson) => questionsOf(lesson, (i) => `lesson/${lesson.id}/${lesson.steps[i]!.id}`));
+    const tooLong = questions.filter(({ link }) => TOO_LONG_FOR_EMBEDS.includes(link));
+    const others = questions.filter((question) => !tooLong.includes(question));
+    expect(await sweepQuestions(page, './?embed', others, EMBED_SIZES)).toEqual([]);
+    for (const question of tooLong)
+      expect(await sweepQuestions(page, './?embed', [question], EMBED_SIZES), question.link).toEqual(
+        expect.arrayOf(expect.stringMatching(/: an option, until the user follows the cue, is not in view$/)),
+      );
+  });
+
+interface LinkedQuestion {
+  readonly link: string;
+  /** The title of its lesson or story. */
+  readonly title: string;
+  readonly step: number;
+}
+
+const questionsOf = ({ title, steps }: Lesson, linkOf: (index: number) => string): readonly LinkedQuestion[] =>
+  steps.flatMap(({ question }, i) => (question ? { link: linkOf(i), title, step: i + 1 } : []));
+
+async function storyQuestions(): Promise<readonly LinkedQuestion[]> {
+  const { SCENARIO_LIBRARY } = await importContent<{ SCENARIO_LIBRARY: readonly LibraryScenario[] }>('scenarios');
+  const questions = SCENARIO_LIBRARY.flatMap(({ name, text }) => {
+    const scenario = parseValidScenario(text);
+    const story = lessonFromScenario(scenario, text, runScenarioWithHistory(scenario).result)!;
+    return questionsOf(story, (i) => `${name}?slide=${i + 1}`);
+  });
+  expect(questions.length).toBeGreaterThan(50);
+  return questions;
+}
+
+async function sweepQuestions(
+  page: Page,
+  url: string,
+  questions: readonly LinkedQuestion[],
+  sizes: readonly ViewportSize[],
+): Promise<string[]> {
+  const problems: string[] = [];
+  for (const { link, title, step } of questions) {
+    await page.goto(`${url}#${link}`);
+    await page.waitForFunction((text) => document.title.startsWith(text), title);
+    for (const problem of await checkSizes(page, sizes, { step, phase: 'asking' }))
+      problems.push(`${link}, ${problem}`);
+  }
+  return problems;
+}
+
 /** Goes backward, because going forward plays an animation before each step. */
 async function sweepLesson(page: Page, { id, title, steps }: Lesson): Promise<string[]> {
   const problems: string[] = [];
@@ -43,7 +119,7 @@ async function sweepLesson(page: Page, { id, title, steps }: Lesson): Promise<st
   await page.waitForFunction((text) => document.title.startsWith(text), title);
   for (const [i, { id: stepId, question, task }] of [...steps.entries()].toReversed()) {
     const check = async (phase: string, questionText = '') => {
-      for (const problem of await checkBothHeights(page, { step: i + 1, phase }, questionText))
+      for (const problem of await checkSizes(page, PHONE_SIZES, { step: i + 1, phase }, questionText))
         problems.push(`${id}/${stepId}, ${phase}, ${problem}`);
     };
     await check(question ? 'asking' : task ? 'board' : 'reading', question?.text);
@@ -62,19 +138,25 @@ interface Position {
   readonly phase: string;
 }
 
-/** Starts at the height that the previous check ended with, which saves half of the resizing. */
-async function checkBothHeights(page: Page, position: Position, questionText: string): Promise<string[]> {
+/** Starts at the size that the previous check ended with, which saves half of the resizing. */
+async function checkSizes(
+  page: Page,
+  sizes: readonly ViewportSize[],
+  position: Position,
+  questionText = '',
+): Promise<string[]> {
   // A prediction may be about a message that has not been sent yet.
   const mentions = [
     ...findStateMentions(questionText),
     ...(position.phase === 'asking' ? [] : findMessageMentions(questionText)),
   ];
   const problems: string[] = [];
-  for (const height of page.viewportSize()!.height === HEIGHTS[0] ? HEIGHTS : HEIGHTS.toReversed()) {
-    if (page.viewportSize()!.height !== height) await page.setViewportSize({ width: WIDTH, height });
+  const isCurrent = ({ height }: ViewportSize) => page.viewportSize()!.height === height;
+  for (const size of isCurrent(sizes[0]!) ? sizes : sizes.toReversed()) {
+    if (!isCurrent(size)) await page.setViewportSize(size);
     const { outOfView, drawn } = await page.evaluate(inspectStep, position);
     for (const name of [...outOfView, ...findUndrawn(mentions, drawn)])
-      problems.push(`${height} px: ${name} is not in view`);
+      problems.push(`${size.width} × ${size.height}: ${name} is not in view`);
   }
   return problems;
 }
@@ -114,9 +196,10 @@ function findWrongOption(options: Element[], prompt: AnswerPrompt): number {
 async function inspectStep({ step, phase }: Position): Promise<{ outOfView: string[]; drawn: string[] }> {
   const all = (selector: string) => [...document.querySelectorAll(selector)];
   const pictureSelector = '[aria-busy=false] svg[data-picture]';
+  // A story has no phases.
   const hasArrived = () =>
-    all(`[data-lesson=${phase}] ${pictureSelector}`).length > 0 &&
-    all('[aria-label=Slides] span').some(({ textContent }) => textContent.startsWith(`${step} of `));
+    all(`:is([data-lesson=${phase}], body:not(:has([data-lesson])):has([data-prompt])) ${pictureSelector}`).length >
+      0 && all('[aria-label=Slides] span').some(({ textContent }) => textContent.startsWith(`${step} of `));
   // After a resize, a view is measured in one frame and laid out in the next, which may request another scene.
   const deadline = Date.now() + 15_000;
   for (let settledFrames = 0; ; await new Promise(requestAnimationFrame)) {
@@ -125,7 +208,7 @@ async function inspectStep({ step, phase }: Position): Promise<{ outOfView: stri
     if (Date.now() > deadline) throw new Error(`${location.hash} did not reach the phase ${phase} of step ${step}`);
   }
 
-  // The check at the other height may have scrolled the text.
+  // The check at the other size may have scrolled the text.
   all('#viewer-text')[0]!.scrollTo(0, 0);
   for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame);
   const barTop = all('[aria-label=Slides]')[0]!.getBoundingClientRect().top;
@@ -141,24 +224,43 @@ async function inspectStep({ step, phase }: Position): Promise<{ outOfView: stri
     );
   }
   const isShown = (element: Element) => element.checkVisibility() && isInView(element);
-  const options = all('[data-prompt] :is(button, input)');
-  const hasCue = all('[data-viewer] button').some((button) => button.textContent === 'Scroll down' && isShown(button));
-  const lacksCue = !hasCue && !options.every(isShown);
-  // A long premise is read first. After it, the question and its options must fit together.
-  all('[data-prompt]')[0]?.scrollIntoView({ block: 'nearest' });
+  /** The points are inside a rounded corner. A radio button lies over its whole option. */
+  function isUncovered(element: Element): boolean {
+    const { left, right, top, bottom } = element.getBoundingClientRect();
+    return [left + 5, (left + right) / 2, right - 5].every((x) =>
+      [top + 5, bottom - 5].every((y) => element.contains(document.elementFromPoint(x, y))),
+    );
+  }
+  const options = all('[data-prompt] :is(button, input):not(h2 *)');
+  const cue = all('[data-viewer] :is(b, button)').find((each) => each.textContent === 'Scroll down' && isShown(each));
+  const textBottom = all('#viewer-text')[0]!.getBoundingClientRect().bottom;
+  const hasCueBelowText = cue !== undefined && cue.getBoundingClientRect().top >= textBottom - 1;
+  const hiddenOptions = options.filter((option) => !isShown(option) || !isUncovered(option));
+
+  function hasBrokenWord(option: Element): boolean {
+    const texts = document.createTreeWalker(option, NodeFilter.SHOW_TEXT);
+    const range = new Range();
+    for (let text; (text = texts.nextNode());)
+      for (const { index, 0: word } of text.textContent!.matchAll(/\w{2,}/g)) {
+        range.setStart(text, index);
+        range.setEnd(text, index + word.length);
+        if (range.getClientRects().length > 1) return true;
+      }
+    return false;
+  }
 
   const hasOptions = phase === 'asking';
   const required = [
     { name: 'the picture', elements: all(pictureSelector), minCount: 1 },
-    { name: 'the question', elements: all('[data-prompt] h2'), minCount: hasOptions ? 1 : 0 },
+    { name: 'the question', elements: hasOptions ? all('#viewer-text :is(h1, h2)') : [], minCount: hasOptions ? 1 : 0 },
     {
       name: 'a board’s goal, text or button',
       elements: all(
         '[data-lesson=board] :is(h1, [aria-label="What happened"] > *, [aria-label=Slides] button:not(li > *))',
       ),
-      minCount: phase === 'board' ? 5 : 0,
+      minCount: phase === 'board' ? 4 : 0,
     },
-    { name: 'an option', elements: options, minCount: hasOptions ? 2 : 0 },
+    { name: 'the first option', elements: options.length < 2 ? [] : options.slice(0, 1), minCount: hasOptions ? 1 : 0 },
   ];
   const ruleTop = all('[data-explanation]')[0]?.getBoundingClientRect().top ?? 0;
   const threeLinesHeight = 63;
@@ -167,7 +269,10 @@ async function inspectStep({ step, phase }: Position): Promise<{ outOfView: stri
       .filter(({ elements, minCount }) => elements.length < minCount || !elements.every(isShown))
       .map(({ name }) => name)
       .concat(ruleTop + threeLinesHeight > barTop ? 'the start of the rule' : [])
-      .concat(lacksCue ? 'the cue to scroll to a hidden option' : []),
+      .concat(
+        hiddenOptions.length === 0 ? [] : hasCueBelowText ? 'an option, until the user follows the cue,' : 'an option',
+      )
+      .concat(all('[data-prompt] :is(label, button)').some(hasBrokenWord) ? 'a whole word of an option' : []),
     drawn: all('[data-draws]')
       .filter(isInView)
       .flatMap((element) => element.getAttribute('data-draws')!.split(' ')),

@@ -30,7 +30,7 @@ test('a topic’s quiz question is answered, explained, exported and deleted; ac
   await expectAccessible(page);
   await page.keyboard.press('1');
   await page.keyboard.press('Enter');
-  await expect(quiz.getByText(/^(Correct:|Not quite)/).first()).toBeVisible();
+  await expect(quiz.getByText(/^(Correct|Not quite)\.$/).first()).toBeVisible();
   await expect(quiz).toContainText(/Answered (in)?correctly/);
   await expectAccessible(page);
 

@@ -7,7 +7,7 @@ import { startStaticServer, type StaticServer } from '../../support/host.ts';
 import { speedUpClock } from '../../support/fast-clock.ts';
 import { stateBeside } from '../../support/heading.ts';
 import { Lesson } from '../../support/lesson.ts';
-import { barButton, expectStep } from '../../support/viewer.ts';
+import { barButton, chooseInBar, expectStep } from '../../support/viewer.ts';
 
 // These tests embed Raftarium in an iframe on a page from another origin.
 
@@ -249,7 +249,7 @@ test('an embedded lesson shows its slides, takes an answer and the clicker keys,
   await expect(lesson.text).toContainText('Your answer: 1');
   await expectAccessible(page);
 
-  await lesson.button('Try it yourself').click();
+  await chooseInBar(page, 'Try it yourself');
   await page.getByRole('button', { name: /^S3, / }).first().dblclick();
   await page.getByRole('button', { name: 'Back to the slide' }).click();
   await lesson.expectPhase('explaining');
@@ -324,8 +324,9 @@ test('an embedded task shows every log on a phone, and only Show me plays it, ev
   // These keys scroll the host's page, so they must not play the solution.
   for (const key of ['Space', 'PageDown', 'ArrowDown']) await page.keyboard.press(key);
   await expect(barButton(page, 'Undo')).toBeDisabled();
-  await expect(barButton(page, 'Skip')).toBeDisabled();
   await barButton(page, 'More actions').click();
+  await expect(page.getByRole('menuitem', { name: 'Show me' })).toBeVisible();
+  await expect(page.getByRole('menuitem', { name: 'Skip' })).toHaveCount(0);
   await page.getByRole('menuitem', { name: 'Show me' }).click();
   await expect(page.getByText(/^Move 1:/).first()).toBeVisible();
 });

@@ -225,6 +225,8 @@ export type AnswerPrompt =
   | {
       readonly kind: 'entry';
       readonly correctAnswer: readonly { readonly server: ServerId; readonly index: Index }[];
+      /** Set if the question names one server's log. Only that log's entries then have buttons. */
+      readonly server?: ServerId;
       /** The wrong entries that a slide lists as options, next to the first correct one. */
       readonly wrongOptions?: readonly { readonly server: ServerId; readonly index: Index }[];
     }

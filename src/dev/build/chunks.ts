@@ -122,6 +122,7 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/ui/components/question/AnswerFeedback.tsx',
       'src/ui/components/question/ClickedRuleCard.tsx',
       'src/ui/components/question/OptionCards.tsx',
+      'src/ui/components/question/VerdictBand.tsx',
       'src/ui/components/question/answers.ts',
       'src/ui/components/question/text.ts',
       'src/ui/components/rules/DisabledRuleChip.tsx',

@@ -54,7 +54,7 @@ test('an answer links to its rule and to a run, and the quiz continues with the 
   );
   await user.click(screen.getByRole('link', { name: 'Back to the quiz' }));
   expect(heading()).toBeVisible();
-  expect(quiz()).toHaveTextContent('Correct:');
+  expect(quiz()).toHaveTextContent('Correct.');
   expect(currentQuestion()).toHaveTextContent(/five continents.*Answered correctly/);
 
   const questions = within(questionList()).getAllByRole('listitem').length;
@@ -63,7 +63,7 @@ test('an answer links to its rule and to a run, and the quiz continues with the 
     await press('Enter');
     expect(button(/^Submit/, quiz())).toBeVisible();
     await press('1', 'Enter');
-    expect(within(quiz()).getAllByText(/^(Correct:|Not quite)/)[0]).toBeVisible();
+    expect(within(quiz()).getAllByText(/^(Correct|Not quite)\.$/)[0]).toBeVisible();
   }
   await user.click(button(/^Retry a missed question/, quiz()));
   expect(currentQuestion()).toHaveTextContent('Answered incorrectly');

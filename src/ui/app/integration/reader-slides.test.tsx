@@ -21,10 +21,10 @@ const QUESTION = [
   '  because: The election restriction protects it.',
 ];
 
-/** What follows the headline. */
+/** The slide's text without its headline. */
 const text = (): string =>
   textOf(slideText())
-    .slice(textOf(screen.getByRole('heading', { level: 1 })).length)
+    .replace(textOf(screen.getByRole('heading', { level: 1 })), '')
     .trim();
 const announcement = (): string => within(slideText()).getByRole('status').textContent;
 const figure = (): HTMLElement => screen.getByRole('group', { name: 'Figure' });
@@ -58,15 +58,20 @@ test('a question is a slide before its answer, forward and backward', async () =
 
   await user.click(button('Show answer'));
   expect(headline()).toMatch(/Answer: It stays$/);
-  expect(text()).toMatch(/^The election restriction protects it\. Answer/);
+  expect(text()).toMatch(
+    /^What happens to x=1\? .*It is lost\. Correct answer: It stays\. The election restriction protects it\. Answer/,
+  );
   expect(announcement()).toBe('Answer: It stays The election restriction protects it.');
 
   await user.click(button('Back'));
   await user.click(button(/It is lost/));
-  expect(text()).toMatch(/^Not quite\. Correct answer: It stays\..*Your answer: It is lost\. A majority has it\./);
+  expect(text()).toMatch(
+    /^Not quite\.\s+What happens to x=1\? Your answer: It is lost\. Correct answer: It stays\..*A majority has it\./,
+  );
+  expect(announcement()).toMatch(/^Not quite\./);
   await user.click(button('Back'));
   await user.click(button(/It stays/));
-  expect(text()).toMatch(/^Correct.*The election restriction protects it\./);
+  expect(text()).toMatch(/^Correct\..*Your answer: It stays\. The election restriction protects it\./);
 
   await user.click(button('Next'));
   expect(headline()).toMatch(/S1 is down$/);
@@ -97,7 +102,9 @@ test('a story about timing plays to a question, and to an answer that names the 
   expect(button('Pause')).toBeInTheDocument();
   await user.click(button('Next'));
   await waitUntil(() => expect(headline()).toMatch(/^S2 times out and wins/));
-  expect(text()).toMatch(/^Correct answer: They can elect a leader and commit new writes\. Two of the three/);
+  expect(text()).toMatch(
+    /^What can the two remaining servers do\? Correct answer: They can elect a leader and commit new writes\..* Two of the three/,
+  );
 
   await user.click(button('Whole story'));
   await waitUntil(() => expect(text()).toContain(parseValidScenario(findLibraryScenario('three-servers')!.text).goal));

@@ -1,14 +1,14 @@
-import { screen } from '@testing-library/react';
+import { screen, within } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
 import { startLesson, reduceLesson, type LessonPhase } from '#content/lessons/player.ts';
 import { gradeAnswer } from '#content/lessons/grading.ts';
-import type { LessonAnswer, Lesson } from '#content/lessons/types.ts';
+import type { LessonAnswer, Lesson, LessonStep } from '#content/lessons/types.ts';
 import type { OpenLesson } from '#ui/store/index.ts';
 import { renderView } from '#ui/testing/render-view.ts';
 import { lessonAnnouncement } from '#ui/views/lesson-player/announcement.ts';
 import { LessonViewer } from './LessonViewer.tsx';
 
-const lesson: Lesson = {
+const LESSON: Lesson = {
   id: 'who-wins',
   topic: 'elections',
   title: 'Who wins',
@@ -43,7 +43,11 @@ const lesson: Lesson = {
 };
 
 /** Advances the lesson to the given phase, submitting `answer` along the way. */
-function lessonInPhase(phase: LessonPhase, answer: LessonAnswer = { kind: 'choice', option: 1 }): OpenLesson {
+function lessonInPhase(
+  phase: LessonPhase,
+  answer: LessonAnswer = { kind: 'choice', option: 1 },
+  lesson = LESSON,
+): OpenLesson {
   let position = startLesson(lesson);
   const inputs = [
     { kind: 'playbackArrived' },
@@ -68,6 +72,11 @@ function lessonInPhase(phase: LessonPhase, answer: LessonAnswer = { kind: 'choic
   };
 }
 
+const withStep = (changes: Partial<LessonStep>): Lesson => ({
+  ...LESSON,
+  steps: [{ ...LESSON.steps[0]!, ...changes }],
+});
+const markedAnswers = () => within(screen.getByRole('list', { name: 'Answers' })).getAllByRole('listitem');
 const renderPanel = (openLesson: OpenLesson): HTMLElement =>
   renderView(<LessonViewer openLesson={openLesson} />, { lesson: openLesson });
 const submitButton = () => screen.getByRole('button', { name: 'Submit' });
@@ -105,10 +114,29 @@ describe('a lesson’s question', () => {
     ])
       expect(view).toHaveTextContent(text);
   });
+  test.each([
+    [1, /^Not quite\./, ['Correct answer: YesIt has not voted yet.', 'Your answer: No']],
+    [0, /^Correct\./, ['Your answer: YesIt has not voted yet.', 'BNo']],
+  ])('after option %i, begins with the verdict, and keeps the question and its options', (option, verdict, options) => {
+    renderPanel(lessonInPhase('explaining', { kind: 'choice', option }));
+    expect(screen.getByRole('group', { name: 'Text' })).toHaveTextContent(verdict);
+    expect(screen.getByRole('heading', { name: 'What does S3 answer?' })).toBeVisible();
+    expect(markedAnswers().map(({ textContent }) => textContent)).toEqual(options);
+  });
+  test('draws the logs of an answer as entries', () => {
+    const prompt = { kind: 'log', server: 3, correctAnswer: '1 1 1' } as const;
+    const lesson = withStep({ question: { ...LESSON.steps[0]!.question!, prompt } });
+    renderPanel(lessonInPhase('explaining', { kind: 'log', log: '1 11' }, lesson));
+    const logs = markedAnswers().map((item) => within(item).getByRole('img'));
+    expect(logs.map((log) => [log.getAttribute('aria-label'), log.querySelectorAll('[data-look]').length])).toEqual([
+      ['1 11', 2],
+      ['1 1 1', 3],
+    ]);
+  });
   test('shows the correct answer without a verdict after a class poll', () => {
     renderPanel(lessonInPhase('explaining', { kind: 'classPoll' }));
     expect(screen.getByRole('group', { name: 'Text' })).toHaveTextContent('Correct answer');
-    expect(screen.getByRole('group', { name: 'Text' })).not.toHaveTextContent('Your answer');
+    expect(screen.getByRole('group', { name: 'Text' })).not.toHaveTextContent(/Your answer|Correct\.|Not quite/);
   });
 });
 
@@ -117,6 +145,12 @@ describe('screen reader announcements', () => {
     expect(lessonAnnouncement(lessonInPhase('asking'))).toBe(
       'Question. S4 asks in term 4 (RV-3). What does S3 answer? A: Yes. It has not voted yet. B: No',
     ));
+  test('read the headline, which the text doesn’t repeat', () => {
+    const lesson = withStep({ slide: { headline: 'S4 times out', caption: '', focus: { views: ['cluster'] } } });
+    expect(lessonAnnouncement(lessonInPhase('asking', undefined, lesson))).toMatch(
+      /^Question\. S4 times out\. S4 asks/,
+    );
+  });
   test('read the verdict with its feedback', () =>
     expect(lessonAnnouncement(lessonInPhase('explaining'))).toContain(
       'Not quite. Your answer: No. Correct answer: Yes. It has not voted yet. S3 had its vote of term 4 to give. Common misconception: S3 is still led by S1. In fact: Term 4 is newer.',

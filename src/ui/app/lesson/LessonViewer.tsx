@@ -4,6 +4,7 @@ import { slideAt } from '#content/lessons/slides.ts';
 import { useClipScreen } from '#ui/components/clip/clock.ts';
 import { SelectableTargets } from '#ui/components/picture/SelectableTargets.tsx';
 import { currentLessonStep, hasRunLeftSlide } from '#ui/components/question/lesson-selectors.ts';
+import { VerdictBand } from '#ui/components/question/VerdictBand.tsx';
 import { AuthorText, SubscriptText } from '#ui/components/text/SubscriptText.tsx';
 import { HINT } from '#ui/components/viewer/buttons.ts';
 import { viewerText } from '#ui/components/viewer/text.ts';
@@ -63,7 +64,7 @@ export function LessonViewer({ openLesson }: { readonly openLesson: OpenLesson }
 
 /** A step to read, a question, or its answer. */
 function PictureStep({ openLesson }: { readonly openLesson: OpenLesson }): ReactNode {
-  const { lesson, runs, position } = openLesson;
+  const { lesson, runs, position, grade } = openLesson;
   const { step, part, phase } = position;
   const { question } = currentLessonStep(openLesson);
   const { text, detail, isViolation } = useStore(useStableResult((state: State) => lessonHeadline(state, openLesson)));
@@ -90,6 +91,7 @@ function PictureStep({ openLesson }: { readonly openLesson: OpenLesson }): React
     <Viewer
       headline={<SubscriptText text={text} />}
       tone={isViolation ? 'violation' : undefined}
+      lead={phase === 'explaining' && grade && <VerdictBand isCorrect={grade.isCorrect} />}
       notice={notice && <AuthorText text={`${notice}.`} />}
       textKey={textKey}
       textRoom={question ? 'question' : 'paragraph'}

@@ -1,5 +1,7 @@
 import { type ReactNode, useMemo } from 'react';
+import { gradeAnswer } from '#content/lessons/grading.ts';
 import { positionOfSlide, slideAt } from '#content/lessons/slides.ts';
+import { VerdictBand } from '#ui/components/question/VerdictBand.tsx';
 import { warningOf } from '#ui/components/slide/violation.ts';
 import { AuthorText, SubscriptText } from '#ui/components/text/SubscriptText.tsx';
 import { actionsInGroup } from '#ui/components/ui-actions/table.ts';
@@ -49,6 +51,7 @@ export function StorySlide({ story }: { readonly story: OpenLesson }): ReactNode
   // A clip names a violation only once its picture has reached it.
   const judged = picture.setting?.played?.clip.pictures[0] ?? scene;
   const { question } = lesson.steps[slide.step]!;
+  const grade = slide.kind === 'answer' && gradeAnswer(lesson.steps[slide.step]!, position.answer);
   const previous = previousSlidePosition(story) && back;
   const tools: (ViewerButton | false)[] = [
     { label: readerText.playAll, isQuiet: true, isOn: autoplay.isOn, run: autoplay.toggle },
@@ -59,6 +62,7 @@ export function StorySlide({ story }: { readonly story: OpenLesson }): ReactNode
     <ViewerFrame data-awaits-picture={awaitsPicture || undefined} shortcuts={slideShortcuts(story, turnForward, back)}>
       <Viewer
         headline={<SubscriptText text={asTyped([figure?.label, text.headline].filter(Boolean).join(' '))} />}
+        lead={grade && <VerdictBand isCorrect={grade.isCorrect} />}
         notice={slide.runChangeNotice && <AuthorText text={`${slide.runChangeNotice}.`} />}
         textKey={`${slide.step} ${slide.kind} ${slide.part}`}
         textRoom={question ? 'question' : 'paragraph'}

@@ -2,53 +2,40 @@ import {
   correctExplanation,
   gradeOption,
   type MultipleChoiceQuestion,
-  optionText,
   type WrongAnswerFeedback,
 } from '#formats/multiple-choice.ts';
 import { asSentence } from '../text/as-sentence.ts';
 import { Prose } from '../text/Prose.tsx';
-import { correctAnswerText } from './answers.ts';
-import { AnswerVerdict } from './AnswerVerdict.tsx';
+import { logOptionDrawer } from './drawn-logs.tsx';
+import { MarkedOptions } from './OptionCards.tsx';
 import { questionText } from './text.ts';
+import { VerdictBand } from './VerdictBand.tsx';
 import styles from './AnswerFeedback.module.css';
 
 interface Props {
-  readonly givenAnswer: string;
-  readonly correctAnswer: string;
   readonly explanation: string;
-  /** Null if the given answer is correct. */
+  /** Null unless the user gave a wrong answer. */
   readonly mistake: WrongAnswerFeedback | null;
 }
 
-/** The verdict and the true rule. A mistake comes last, so that a small screen never shows it without the rule. */
-export function AnswerFeedback({ givenAnswer, correctAnswer, explanation, mistake }: Props) {
+/** The true rule. A mistake comes last, so that a small screen never shows it without the rule. */
+export function AnswerFeedback({ explanation, mistake }: Props) {
+  const { misconception = '', because = '' } = mistake ?? {};
   return (
     <div className={styles.feedback}>
-      {mistake && (
-        <p>
-          <b>{`${questionText.incorrect}.`}</b>
-        </p>
-      )}
-      <AnswerVerdict
-        isCorrect
-        hasBoldLabel
-        label={mistake ? questionText.correctAnswer : questionText.correct}
-        text={mistake ? correctAnswer : givenAnswer}
-      />
       <p data-explanation="">
         <Prose text={explanation} />
       </p>
-      {mistake && (
+      {misconception + because !== '' && (
         <div className={styles.mistake}>
-          <AnswerVerdict isCorrect={false} label={questionText.yourAnswer} text={givenAnswer} />
-          {mistake.misconception !== '' && (
+          {misconception !== '' && (
             <p>
-              <b>{questionText.misconception}</b> <Prose text={asSentence(mistake.misconception)} />
+              <b>{questionText.misconception}</b> <Prose text={asSentence(misconception)} />
             </p>
           )}
-          {mistake.because !== '' && (
+          {because !== '' && (
             <p>
-              {mistake.misconception !== '' && <b>{questionText.inFact}</b>} <Prose text={mistake.because} />
+              <b>{misconception === '' ? questionText.whyWrong : questionText.inFact}</b> <Prose text={because} />
             </p>
           )}
         </div>
@@ -57,6 +44,7 @@ export function AnswerFeedback({ givenAnswer, correctAnswer, explanation, mistak
   );
 }
 
+/** All that follows an answer to a question of the quiz. */
 export function OptionFeedback({
   question,
   option,
@@ -64,13 +52,12 @@ export function OptionFeedback({
   readonly question: MultipleChoiceQuestion;
   readonly option: number;
 }) {
-  const { answers } = question;
+  const { isCorrect, wrongAnswerFeedback } = gradeOption(question.answers[option]!);
   return (
-    <AnswerFeedback
-      givenAnswer={optionText(answers[option]!)}
-      correctAnswer={correctAnswerText({ kind: 'choice', answers })}
-      explanation={correctExplanation(question)}
-      mistake={gradeOption(answers[option]!).wrongAnswerFeedback}
-    />
+    <div className={styles.feedback}>
+      <VerdictBand isCorrect={isCorrect} />
+      <MarkedOptions options={question.answers} chosenIndex={option} drawOption={logOptionDrawer(question)} />
+      <AnswerFeedback explanation={correctExplanation(question)} mistake={wrongAnswerFeedback} />
+    </div>
   );
 }

@@ -1,7 +1,8 @@
-import { type ReactNode, useId } from 'react';
-import type { AnswerOption } from '#formats/multiple-choice.ts';
+import { type CSSProperties, type ReactNode, useId } from 'react';
+import { type AnswerOption, optionText } from '#formats/multiple-choice.ts';
 import { Prose } from '../text/Prose.tsx';
 import { questionText } from './text.ts';
+import { TickOrCross } from './TickOrCross.tsx';
 import styles from './OptionCards.module.css';
 
 interface Props {
@@ -13,11 +14,15 @@ interface Props {
   readonly onChoose: (option: number) => void;
 }
 
+/** Tells the style sheet how many characters the longest option has, which decides how many options share a row. */
+const lengthStyleOf = (options: Props['options']): CSSProperties =>
+  ({ '--option-length': Math.max(...options.map((option) => optionText(option).length)) }) as CSSProperties;
+
 /** Options as radio buttons. They have letters, because a number could be read as part of the answer. */
 export function OptionCards({ options, chosenIndex, drawOption, onChoose }: Props) {
   const name = useId();
   return (
-    <fieldset className={styles.options}>
+    <fieldset className={styles.options} style={lengthStyleOf(options)}>
       <legend className="visually-hidden">{questionText.options}</legend>
       {options.map((option, i) => (
         <label key={i} className={styles.option} data-chosen={i === chosenIndex || undefined}>
@@ -43,7 +48,7 @@ export function OptionCards({ options, chosenIndex, drawOption, onChoose }: Prop
 /** Options as buttons. A click submits the answer immediately. */
 export function OptionButtons({ options, drawOption, onChoose }: Omit<Props, 'chosenIndex'>) {
   return (
-    <ul className={styles.options} aria-label={questionText.options}>
+    <ul className={styles.options} style={lengthStyleOf(options)} aria-label={questionText.options}>
       {options.map((option, i) => (
         <li key={i}>
           <button type="button" className={styles.option} onClick={() => onChoose(i)}>
@@ -55,25 +60,93 @@ export function OptionButtons({ options, drawOption, onChoose }: Omit<Props, 'ch
   );
 }
 
-function LetteredOption({
-  index,
-  text,
-  detail,
-  drawing,
-}: AnswerOption & { readonly index: number; readonly drawing?: ReactNode }) {
+/** The options of an answered question. An icon takes the place of the letter of a correct option, and of a wrong choice. */
+export function MarkedOptions({ options, chosenIndex, drawOption }: Omit<Props, 'onChoose'>) {
   return (
-    <>
-      <span className={styles.number} aria-hidden="true">
-        {questionText.optionLetter(index)}
-      </span>
-      <span className={styles.text}>
-        <b>{drawing ?? <Prose text={text} isInsideControl />}</b>
-        {detail && (
-          <small>
-            <Prose text={detail} isInsideControl />
-          </small>
-        )}
-      </span>
-    </>
+    <ul className={styles.marked} aria-label={questionText.options}>
+      {options.map(({ text, detail, right = false }, i) => {
+        const content = <OptionText text={text} detail={detail} drawing={drawOption?.(text)} />;
+        return right || i === chosenIndex ? (
+          <MarkedItem key={i} isCorrect={right}>
+            <span className="visually-hidden">{labelOfAnswer(i === chosenIndex)}</span>
+            {content}
+          </MarkedItem>
+        ) : (
+          <li key={i}>
+            <span className={styles.mark} aria-hidden="true">
+              {questionText.optionLetter(i)}
+            </span>
+            <span className={styles.text}>{content}</span>
+          </li>
+        );
+      })}
+    </ul>
   );
 }
+
+interface MarkedAnswersProps {
+  /** Null if the user gave no answer. */
+  readonly given: { readonly text: string; readonly isCorrect: boolean } | null;
+  readonly correctAnswer: string;
+  readonly drawAnswer: Props['drawOption'];
+}
+
+/** The same for a question without options: the user's answer, and the correct one if that differs. */
+export function MarkedAnswers({ given, correctAnswer, drawAnswer }: MarkedAnswersProps) {
+  return (
+    <ul className={styles.marked} aria-label={questionText.options}>
+      {given && (
+        <MarkedItem isCorrect={given.isCorrect}>
+          {labelOfAnswer(true)}
+          <OptionText text={given.text} drawing={drawAnswer?.(given.text)} />
+        </MarkedItem>
+      )}
+      {!given?.isCorrect && (
+        <MarkedItem isCorrect>
+          {labelOfAnswer(false)}
+          <OptionText text={correctAnswer} drawing={drawAnswer?.(correctAnswer)} />
+        </MarkedItem>
+      )}
+    </ul>
+  );
+}
+
+const labelOfAnswer = (isUsers: boolean): string =>
+  `${isUsers ? questionText.yourAnswer : questionText.correctAnswer}: `;
+
+const MarkedItem = ({ isCorrect, children }: { readonly isCorrect: boolean; readonly children: ReactNode }) => (
+  <li data-look={isCorrect ? 'right' : 'wrong'}>
+    <span className={styles.mark}>
+      <TickOrCross isCorrect={isCorrect} />
+    </span>
+    <span className={styles.text}>{children}</span>
+  </li>
+);
+
+interface OptionTextProps {
+  readonly text: string;
+  readonly detail?: string | undefined;
+  readonly drawing: ReactNode;
+}
+
+const LetteredOption = ({ index, ...option }: OptionTextProps & { readonly index: number }) => (
+  <>
+    <span className={styles.number} aria-hidden="true">
+      {questionText.optionLetter(index)}
+    </span>
+    <span className={styles.text}>
+      <OptionText {...option} />
+    </span>
+  </>
+);
+
+const OptionText = ({ text, detail, drawing }: OptionTextProps) => (
+  <>
+    <b>{drawing ?? <Prose text={text} isInsideControl />}</b>
+    {detail && (
+      <small>
+        <Prose text={detail} isInsideControl />
+      </small>
+    )}
+  </>
+);

@@ -19,19 +19,21 @@ const drawLog = (log: string): ReactNode =>
       ),
     );
 
+/** Draws a log, or two that are joined by "and". */
+export const drawLogs = (text: string): ReactNode => (
+  <span className={styles.logs} role="img" aria-label={text}>
+    {text.split(' and ').map((log, i) => (
+      <span key={i}>{drawLog(log)}</span>
+    ))}
+  </span>
+);
+
 /** Returns undefined unless every option is a log or a pair of logs. */
 export function logOptionDrawer({
   text: question,
   answers,
 }: Pick<MultipleChoiceQuestion, 'text' | 'answers'>): ((text: string) => ReactNode) | undefined {
-  if (!/\blogs?\b/.test(question) || !answers.every(({ text }) => LOGS_OPTION.test(text))) return undefined;
-  return (text) => (
-    <span className={styles.logs} role="img" aria-label={text}>
-      {text.split(' and ').map((log, i) => (
-        <span key={i}>{drawLog(log)}</span>
-      ))}
-    </span>
-  );
+  return /\blogs?\b/.test(question) && answers.every(({ text }) => LOGS_OPTION.test(text)) ? drawLogs : undefined;
 }
 
 /** Repeats as a picture the logs that a question gives as in "1 1 2 on S1". */

@@ -28,11 +28,17 @@ const NO_OPTION = -1;
 const selectDraft = ({ lesson }: State) => lesson?.answerDraft ?? null;
 const selectServerCount = (state: State) => state.serverCount;
 
-export function AnswerInput({ question: { text, prompt } }: { readonly question: LessonQuestion }) {
+/** Draws options that are logs. In an instructor's own question, a list of numbers can mean anything. */
+export function useOptionDrawer({ text, prompt }: LessonQuestion): ReturnType<typeof logOptionDrawer> {
+  const isFromScenario = useStore(({ lesson }) => lesson?.isFromScenario);
+  return isFromScenario || prompt.kind !== 'choice' ? undefined : logOptionDrawer({ text, answers: prompt.answers });
+}
+
+export function AnswerInput({ question }: { readonly question: LessonQuestion }) {
+  const { prompt } = question;
   useSelectionAsAnswer(prompt);
   const draft = useStore(selectDraft);
-  // In an instructor's own question, a list of numbers can mean anything.
-  const isFromScenario = useStore(({ lesson }) => lesson?.isFromScenario);
+  const drawOption = useOptionDrawer(question);
   switch (prompt.kind) {
     case 'choice': {
       const selectedOption = draft?.kind === 'choice' ? draft.option : NO_OPTION;
@@ -40,7 +46,7 @@ export function AnswerInput({ question: { text, prompt } }: { readonly question:
         <OptionCards
           options={prompt.answers}
           chosenIndex={selectedOption}
-          drawOption={isFromScenario ? undefined : logOptionDrawer({ text, answers: prompt.answers })}
+          drawOption={drawOption}
           onChoose={chooseOption}
         />
       );
@@ -50,7 +56,7 @@ export function AnswerInput({ question: { text, prompt } }: { readonly question:
     case 'message':
       return <Messages />;
     case 'entry':
-      return <Entries />;
+      return <Entries prompt={prompt} />;
     case 'log':
       return <LogAnswerField key={prompt.server} server={prompt.server} correctAnswer={prompt.correctAnswer} />;
     case 'number':
@@ -169,14 +175,14 @@ function Messages() {
 }
 
 /** A button for each log entry, with one row per server. */
-function Entries() {
+function Entries({ prompt }: { readonly prompt: PromptOf<'entry'> }) {
   const serverCount = useStore(selectServerCount);
   const logs = useStore((state) => state.logs);
   const hidesTerms = useStore(({ lesson }) => lesson?.lesson.hides?.hidesTerms ?? false);
   const draft = useStore(selectDraft);
   return (
     <AnswerButtons instructions={logs.longestLogLength === 0 ? lessonPlayerText.noEntries : lessonPlayerText.entries}>
-      {range(1, serverCount + 1).map((server) => (
+      {(prompt.server ? [prompt.server] : range(1, serverCount + 1)).map((server) => (
         <div key={server} className={styles.log}>
           <b>{lessonPlayerText.server(server)}</b>
           {entriesOfServer(logs, server).map((entry) => (

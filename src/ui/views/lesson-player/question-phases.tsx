@@ -1,14 +1,15 @@
 /** The parts of a question's text: the user answers it, watches the run continue, and reads the explanation. */
 import type { ReactNode } from 'react';
+import { pollQuestionText } from '#content/lessons/poll-choices.ts';
 import type { LessonAnswer, LessonQuestion } from '#content/lessons/types.ts';
 import { AnswerFeedback } from '#ui/components/question/AnswerFeedback.tsx';
 import { answerText, correctAnswerText } from '#ui/components/question/answers.ts';
-import { AnswerVerdict } from '#ui/components/question/AnswerVerdict.tsx';
-import { questionText } from '#ui/components/question/text.ts';
+import { drawLogs } from '#ui/components/question/drawn-logs.tsx';
+import { MarkedAnswers, MarkedOptions } from '#ui/components/question/OptionCards.tsx';
 import { Prose } from '#ui/components/text/Prose.tsx';
 import { Button } from '#ui/kit/controls/index.ts';
 import { actions, type OpenLesson, selectShowsTeacherTools, useStore } from '#ui/store/index.ts';
-import { AnswerInput } from './AnswerInput.tsx';
+import { AnswerInput, useOptionDrawer } from './AnswerInput.tsx';
 import { lessonPlayerText } from './text.ts';
 import styles from './LessonText.module.css';
 
@@ -19,6 +20,12 @@ interface AnswerProps {
 
 const scrollIntoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
 
+const QuestionHeading = ({ text }: { readonly text: string }): ReactNode => (
+  <h2 className={styles.question}>
+    <Prose text={text} />
+  </h2>
+);
+
 /** The run stays paused before the event that reveals the answer until the user answers. */
 export function OpenQuestion(props: { readonly question: LessonQuestion; readonly showsHint: boolean }): ReactNode {
   const { question, showsHint } = props;
@@ -26,9 +33,7 @@ export function OpenQuestion(props: { readonly question: LessonQuestion; readonl
   return (
     <>
       <div className={styles.prompt} data-prompt="">
-        <h2 className={styles.question}>
-          <Prose text={question.text} />
-        </h2>
+        <QuestionHeading text={question.text} />
         <AnswerInput question={question} />
       </div>
       {showsHint && (
@@ -50,35 +55,43 @@ export function OpenQuestion(props: { readonly question: LessonQuestion; readonl
 }
 
 /** Repeats the user's answer, for comparison with what the picture shows. */
-export const GivenAnswer = ({ question, answer }: AnswerProps): ReactNode =>
-  answer.kind !== 'classPoll' && (
+export function GivenAnswer({ question, answer }: AnswerProps): ReactNode {
+  if (answer.kind === 'classPoll') return null;
+  const text = answerText(answer, question);
+  return (
     <div className={styles.givenAnswer}>
       <p>
         <Prose text={question.text} />
       </p>
       <p>
-        {lessonPlayerText.yourAnswer}: <Prose text={answerText(answer, question)} />
+        {lessonPlayerText.yourAnswer}: {answer.kind === 'log' ? drawLogs(text) : <Prose text={text} />}
       </p>
     </div>
   );
+}
 
-/** The feedback on the student's answer, or only the correct answer if the student gave none. */
+/** The question with the correct answer and the student's, if the student gave one, and the reason. */
 export function Explanation({ question, answer, grade }: AnswerProps & Pick<OpenLesson, 'grade'>): ReactNode {
-  const correctAnswer = correctAnswerText(question.prompt);
-  return answer.kind === 'classPoll' ? (
+  const { prompt } = question;
+  const drawOption = useOptionDrawer(question);
+  return (
     <>
-      <AnswerVerdict isCorrect hasBoldLabel label={questionText.correctAnswer} text={correctAnswer} />
-      <p>
-        <Prose text={question.because} />
-      </p>
+      <QuestionHeading text={pollQuestionText(question)} />
+      {prompt.kind === 'choice' ? (
+        <MarkedOptions
+          options={prompt.answers}
+          chosenIndex={answer.kind === 'choice' ? answer.option : -1}
+          drawOption={drawOption}
+        />
+      ) : (
+        <MarkedAnswers
+          given={grade && { text: answerText(answer, question), isCorrect: grade.isCorrect }}
+          correctAnswer={correctAnswerText(prompt)}
+          drawAnswer={prompt.kind === 'log' ? drawLogs : undefined}
+        />
+      )}
+      <AnswerFeedback explanation={question.because} mistake={grade?.wrongAnswerFeedback ?? null} />
     </>
-  ) : (
-    <AnswerFeedback
-      givenAnswer={answerText(answer, question)}
-      correctAnswer={correctAnswer}
-      explanation={question.because}
-      mistake={grade?.wrongAnswerFeedback ?? null}
-    />
   );
 }
 

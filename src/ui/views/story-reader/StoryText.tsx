@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
+import { gradeAnswer } from '#content/lessons/grading.ts';
 import type { Slide } from '#content/lessons/slides.ts';
+import { gradeOption } from '#formats/multiple-choice.ts';
 import { proseToPlainText, withoutRuleIds } from '#formats/prose.ts';
-import { OptionFeedback } from '#ui/components/question/AnswerFeedback.tsx';
-import { correctAnswerText } from '#ui/components/question/answers.ts';
-import { AnswerVerdict } from '#ui/components/question/AnswerVerdict.tsx';
-import { OptionButtons } from '#ui/components/question/OptionCards.tsx';
+import { AnswerFeedback } from '#ui/components/question/AnswerFeedback.tsx';
+import { MarkedOptions, OptionButtons } from '#ui/components/question/OptionCards.tsx';
 import { questionText } from '#ui/components/question/text.ts';
 import { Prose } from '#ui/components/text/Prose.tsx';
 import { AuthorText } from '#ui/components/text/SubscriptText.tsx';
@@ -28,7 +28,9 @@ interface Props {
 /** What follows the headline of a story's slide. */
 export function StoryText({ story, slide, text, warning, violation }: Props): ReactNode {
   const bug = useRealBug(story);
+  const grade = slide.kind === 'answer' && gradeAnswer(story.lesson.steps[slide.step]!, story.position.answer);
   const announcement = [
+    grade && questionText.verdict(grade.isCorrect),
     slide.runChangeNotice,
     text.headline,
     text.caption,
@@ -82,37 +84,32 @@ function SlideText({
   }
   if (question?.prompt.kind !== 'choice') return caption;
   const { answers } = question.prompt;
-  if (kind === 'answer' && answer?.kind === 'choice') {
-    // A rule's id would be a button that opens the rule, which the reader can't show.
-    const explained = answers.map((option) => ({ ...option, because: withoutRuleIds(option.because ?? '') }));
+  const heading = text.headline !== question.text && (
+    <h2>
+      <Prose text={question.text} />
+    </h2>
+  );
+  if (kind === 'answer') {
+    const chosenIndex = answer?.kind === 'choice' ? answer.option : -1;
+    const chosen = answers[chosenIndex];
+    const mistake = chosen ? gradeOption(chosen).wrongAnswerFeedback : null;
     return (
       <>
-        <OptionFeedback question={{ text: question.text, answers: explained }} option={answer.option} />
+        {heading}
+        <MarkedOptions options={answers} chosenIndex={chosenIndex} />
+        {/* A rule's id would be a button that opens the rule, which the reader can't show. */}
+        <AnswerFeedback
+          explanation={withoutRuleIds(question.because)}
+          mistake={mistake && { ...mistake, because: withoutRuleIds(mistake.because) }}
+        />
         {caption}
       </>
     );
   }
-  const correctAnswer = correctAnswerText(question.prompt);
-  if (kind === 'answer')
-    return (
-      <>
-        {!`${text.headline}.`.includes(correctAnswer) && (
-          <AnswerVerdict isCorrect hasBoldLabel label={questionText.correctAnswer} text={correctAnswer} />
-        )}
-        <p>
-          <AuthorText text={withoutRuleIds(question.because)} />
-        </p>
-        {caption}
-      </>
-    );
   return (
     <>
       {caption}
-      {text.headline !== question.text && (
-        <h2>
-          <Prose text={question.text} />
-        </h2>
-      )}
+      {heading}
       <div data-prompt="">
         <OptionButtons options={answers} onChoose={(option) => answerQuestion(story, { kind: 'choice', option })} />
       </div>

@@ -28,7 +28,7 @@ export const checkQuorumLesson: Lesson = {
     {
       id: 'two-leaders',
       startMarker: 's4-leads',
-      text: 'The other servers stopped receiving heartbeats. This run has CheckQuorum turned on (dissertation §6.2): once per election timeout, a leader checks whether a majority of the cluster has replied to its AppendEntries RPCs.',
+      text: 'This run has CheckQuorum turned on (dissertation §6.2): once per election timeout, a leader checks whether a majority of the cluster has replied to its AppendEntries RPCs.',
       slide: {
         headline: 'S4 wins term 2 without S1’s knowledge',
         caption: 'With CheckQuorum, a leader checks once per election timeout whether a majority has replied.',

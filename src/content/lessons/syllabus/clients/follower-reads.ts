@@ -64,10 +64,9 @@ export const followerReads: Lesson = {
       startMarker: 'reads-2',
       jumpsToStartMarker: true,
       text:
-        'Monotonic reads guarantee that a client does not read older state than it has already seen ' +
-        '(dissertation §6.4.1). Each response includes the server’s last applied index, and each request ' +
-        'includes the highest index that the client has seen. A server that is behind that index delays the read ' +
-        '(RI-6). C1 has seen index 3, and C3 is a new client.',
+        'A client then doesn’t read older state than it has seen (dissertation §6.4.1). It sends the highest ' +
+        'applied index from its earlier responses, and a server that is behind that index delays the read (RI-6). ' +
+        'C1 has seen index 3, and C3 is a new client.',
       slide: {
         headline: 'With monotonic reads, clients send an index',
         caption: 'C1’s request will include the index from its last response. C3 is a new client.',
@@ -122,10 +121,9 @@ export const followerReads: Lesson = {
       startMarker: 'asked',
       jumpsToStartMarker: true,
       text:
-        'A follower can also serve linearizable reads (dissertation §6.4). In a follower read, the follower ' +
-        'requests a readIndex from the leader and responds once it has applied the log up to that index (RI-5). ' +
-        'Here, S1 and S2 are partitioned from the other servers, and the write x=2 has completed on S3. C1 reads ' +
-        'x from S2, and C2 reads x from S4.',
+        'A follower that has applied its log up to that index can serve a linearizable read (dissertation §6.4, ' +
+        'RI-5). S1 and S2 are partitioned from the rest, and x=2 has completed on S3. C1 reads x from S2, and C2 ' +
+        'reads x from S4.',
       slide: {
         headline: 'Followers ask their leader for a readIndex',
         caption: 'C1 reads x from S2, and C2 reads x from S4.',

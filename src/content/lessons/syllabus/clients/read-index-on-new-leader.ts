@@ -29,7 +29,7 @@ export const readIndexOnNewLeader: Lesson = {
       id: 'rule',
       formerIds: ['crash'],
       startMarker: 'held',
-      text: 'The write x=2 succeeded once S1 and S2 stored it, and then S1 crashed. The new leader, S2, has every committed entry. Even so, it delays C1’s read until an entry from its own term is committed (§8, RI-1).',
+      text: 'The write x=2 succeeded once S1 and S2 stored it, and then S1 crashed. S2 has every committed entry. Even so, it delays C1’s read until an entry from its own term is committed (§8, RI-1).',
       slide: {
         headline: 'New leader S2 delays a read',
         caption: 'The write x=2 succeeded before S1 crashed. S2 has every committed entry, but it delays C1’s read.',
@@ -41,6 +41,7 @@ export const readIndexOnNewLeader: Lesson = {
         text: 'What is the last entry that a majority must store before the read can proceed? Click it in S2’s log.',
         prompt: {
           kind: 'entry',
+          server: 2,
           correctAnswer: [{ server: 2, index: 4 }],
           wrongOptions: [
             { server: 2, index: 2 },

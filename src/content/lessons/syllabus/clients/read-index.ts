@@ -78,9 +78,11 @@ export const readIndexLesson: Lesson = {
       startMarker: 'noted', // S1 has just recorded the readIndex.
       jumpsToStartMarker: true,
       text:
-        'ReadIndex is a cheaper way to serve linearizable reads (dissertation §6.4). S1 records its commitIndex as ' +
-        'the readIndex of C1’s read (RI-2). If a majority acknowledges the heartbeats, no newer leader existed ' +
-        'when the read arrived (RI-3).',
+        'ReadIndex is cheaper (dissertation §6.4). S1 saves its commitIndex as the readIndex, and checks with a ' +
+        'majority that it still leads.',
+      more:
+        'The leader records the readIndex when the read arrives (RI-2). If a majority then acknowledges its ' +
+        'heartbeats, no newer leader existed at that time (RI-3).',
       slide: {
         headline: 'With ReadIndex, S1 first sends heartbeats',
         caption:

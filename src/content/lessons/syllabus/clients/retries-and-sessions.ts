@@ -108,10 +108,9 @@ export const retriesAndSessions: Lesson = {
       startMarker: 'again',
       jumpsToStartMarker: true,
       text:
-        'Client sessions prevent duplicate execution (§8, dissertation §6.3). In this run, C1 registered a ' +
-        'session in entry 2 (CL-2), and it gives each command a sequence number. When a server applies a ' +
-        'command, it saves the sequence number and the response in the session. S2’s log now has x+1 in entries ' +
-        '4 and 6, both with the same sequence number. S2 is about to respond to C1.',
+        'Client sessions prevent duplicate execution (§8, dissertation §6.3). C1 registered one in entry 2 (CL-2), ' +
+        'and numbers its commands. A server saves each applied command’s sequence number and response in the ' +
+        'session. Entries 4 and 6 have the same number.',
       slide: {
         headline: 'The retry puts x+1 in the log a second time',
         caption:
@@ -130,6 +129,7 @@ export const retriesAndSessions: Lesson = {
         text: 'Which entry’s execution produced the response? Click it in S2’s log.',
         prompt: {
           kind: 'entry',
+          server: 2,
           correctAnswer: [{ server: 2, index: 4 }],
           wrongOptions: [{ server: 2, index: 6 }],
         },

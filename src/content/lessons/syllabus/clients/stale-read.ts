@@ -22,9 +22,9 @@ export const staleRead: Lesson = {
       id: 'bars',
       startMarker: 'overlap',
       text:
-        'Clients do not see terms or logs. A client sends a request and later receives a response, and the ' +
-        'timeline draws that interval as a bar. Client C1 has just sent the write x=1, and client C2 sends a ' +
-        'read of x before C1 receives its response. The key x had no value before this write.',
+        'Clients do not see terms or logs. The timeline draws a bar from each request to its response. C1 has just ' +
+        'sent the write x=1, and C2 sends a read of x before C1 receives its response. Before this write, x had no ' +
+        'value.',
       slide: {
         headline: 'A read overlaps a write',
         caption: 'Each bar runs from a request to its response. The key x had no value before this write.',

@@ -110,7 +110,7 @@ export const jointConsensus: Lesson = {
       run: 'lateCrash',
       startMarker: 'crashed',
       jumpsToStartMarker: true,
-      text: 'C_old is {S1, S2, S3}, C_new is {S1, S2, S3, S4, S5}, and C_old,new is committed. S1 appended C_new but crashed before replicating it. S2, whose log ends with C_old,new, is about to start an election.',
+      text: 'C_old is {S1, S2, S3}, and C_new adds S4 and S5. C_old,new is committed, but just S1 has C_new. S2 is about to start an election.',
       slide: {
         headline: 'The leader crashes during joint consensus',
         caption: 'C_old is {S1, S2, S3}, C_new has all five servers, and S2 is about to start an election.',

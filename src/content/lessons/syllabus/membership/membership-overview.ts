@@ -123,7 +123,7 @@ export const membershipOverview: Lesson = {
       run: 'directSwitch',
       startMarker: 's2-leads',
       jumpsToStartMarker: true,
-      text: 'In this last run, joint consensus is turned off, and S1 has added S4 and S5 in a single step. S2 has not received the new configuration, and it has won term 2 with a vote from S3. S4 has the new configuration and is about to ask S1 and S5 for their votes in the same term.',
+      text: 'S1 has added S4 and S5 in a single step. S2 has not received the new configuration, and has won term 2 with S3’s vote. S4 has that configuration, and is about to ask S1 and S5 for their votes in the same term.',
       slide: {
         headline: 'Without joint consensus, S4 runs for term 2 as well',
         caption: 'S1 added S4 and S5 in a single step. S4 is about to ask S1 and S5 for their votes.',

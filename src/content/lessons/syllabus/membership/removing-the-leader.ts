@@ -62,9 +62,9 @@ export const removingTheLeader: Lesson = {
       run: 'tooEarly',
       startMarker: 's2-refused',
       jumpsToStartMarker: true,
-      text: 'The rule that a leader waits until C_new is committed is turned off, and no other server received C_new. S2 then started an election, but S1 denied its vote because S1’s log is more up-to-date.',
+      text: 'No other server received C_new. S2 then started an election, but S1’s log is more up-to-date.',
       slide: {
-        headline: 'In this run, S1 steps down as soon as it is removed',
+        headline: 'In this run, S1 steps down too early',
         caption: 'No other server has received C_new, and S1 has denied S2 its vote.',
         focus: { views: ['logs'], entries: [{ server: 1, index: 2 }], fields: ['configuration'] },
       },

@@ -78,7 +78,7 @@ export const replacingAServer: Lesson = {
       run: 'removeFirst',
       startMarker: 's1-down',
       jumpsToStartMarker: true,
-      text: 'The order matters when the old server is still healthy. The configuration is now {S1, S2}, because S1 had no time to add S4. S2 and S3 are still running.',
+      text: 'S4 was not added, so the configuration is {S1, S2}. S2 and S3 are still running.',
       slide: {
         headline: 'S1 removes the healthy S3 first, and then crashes',
         caption: 'The new server has not been added yet. S2 and S3 are still running.',

@@ -140,7 +140,7 @@ export const singleServerChangeBug: Lesson = {
       run: 'withFix',
       startMarker: 'asked',
       jumpsToStartMarker: true,
-      text: 'The fix, announced in 2015, adds one rule: a leader must not append a configuration entry until an entry from its own term is committed (MC-5). This run repeats the example with that rule turned on. S2 has won term 2 and appended a no-op entry, which has no command. S2 has just been asked to remove S1.',
+      text: 'The fix of 2015 adds one rule: a leader must not append a configuration entry until an entry from its own term is committed (MC-5). S2 has won term 2 and appended a no-op, an entry with no command. It is now asked to remove S1.',
       slide: {
         headline: 'The fix: S2 must wait for an entry of its term',
         caption: 'S2 has won term 2 and appended a no-op, an entry with no command. It is asked to remove S1.',

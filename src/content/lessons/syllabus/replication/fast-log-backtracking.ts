@@ -111,7 +111,7 @@ export const fastLogBacktracking: Lesson = {
     },
     {
       id: 'what-remains',
-      text: 'S1 repairs S7’s log last. S7 has eleven entries, one more than S1.',
+      text: 'S1 repairs it last. It has one entry more than S1’s.',
       slide: {
         headline: 'S7’s log differs from S1’s after index 3',
         caption: 'S7 has eleven entries, one more than S1.',

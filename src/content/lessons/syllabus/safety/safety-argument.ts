@@ -111,7 +111,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'log-matching',
-      text: 'Logs that share an entry are identical up to it. S1 and S2 share entry 2. By the first two properties, its index and term identify one command.',
+      text: 'S1 and S2 share entry 2. By the first two properties, it has the same command in both.',
       run: 'sharedEntry',
       startMarker: 'two-share',
       jumpsToStartMarker: true,
@@ -242,7 +242,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'voter',
-      text: 'The argument needs that voter to store x=1 before it votes. S4 has voted in term 2, and now S1’s delayed x=1 arrives.',
+      text: 'The argument needs the opposite order. S4 has voted in term 2, and now S1’s delayed x=1 arrives.',
       more: 'The voter also still has x=1 when it votes. For the induction, assume that all leaders so far had x=1. Then none of them deleted x=1 or sent a conflicting entry.',
       startMarker: 's4-voted',
       jumpsToStartMarker: true,
@@ -366,7 +366,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'commit-rule',
-      text: 'S3 voted in term 3, and x=A is from term 2. S5 can still win without x=A.',
+      text: 'S5 can still win without x=A, which is from term 2.',
       run: 'figure8',
       startMarker: 'third-copy',
       jumpsToStartMarker: true,

@@ -38,8 +38,8 @@ export const takingASnapshot: Lesson = {
       id: 'which-entries',
       startMarker: 'five-stored',
       text:
-        'S3 has stored entry 5 (a=3) but has not applied it yet. To take a snapshot, it writes its state machine ' +
-        'to disk. It can then discard the entries that the snapshot covers, which is log compaction (§7).',
+        'Compaction saves the state machine as a snapshot, and discards the entries that it covers (§7). S3 hasn’t ' +
+        'applied entry 5 yet.',
       slide: {
         headline: 'S3 is about to compact its log',
         caption: 'S3 will save its state machine to disk, and then discard the entries that it no longer needs.',
