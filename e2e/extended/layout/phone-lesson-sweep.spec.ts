@@ -23,7 +23,7 @@ const TOO_LONG_FOR_EMBEDS = [
   'figure-7?slide=6',
   'figure-7-skipping?slide=1',
   'split-vote?slide=4',
-  'lesson/safety-argument/log-matching',
+  'three-in-a-row?slide=3',
 ];
 
 const test = createTestWithSharedPage();
@@ -211,7 +211,6 @@ async function inspectStep({ step, phase }: Position): Promise<{ outOfView: stri
   // The check at the other size may have scrolled the text.
   all('#viewer-text')[0]!.scrollTo(0, 0);
   for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame);
-  const barTop = all('[aria-label=Slides]')[0]!.getBoundingClientRect().top;
   function isInView(element: Element): boolean {
     const box = element.getBoundingClientRect();
     const limits = [new DOMRect(0, 0, innerWidth, innerHeight)];
@@ -260,15 +259,20 @@ async function inspectStep({ step, phase }: Position): Promise<{ outOfView: stri
       ),
       minCount: phase === 'board' ? 4 : 0,
     },
+    {
+      name: 'the verdict or a marked answer',
+      elements: all('#viewer-text :is(p, li)[data-look]'),
+      minCount: phase === 'explaining' ? 3 : 0,
+    },
     { name: 'the first option', elements: options.length < 2 ? [] : options.slice(0, 1), minCount: hasOptions ? 1 : 0 },
   ];
-  const ruleTop = all('[data-explanation]')[0]?.getBoundingClientRect().top ?? 0;
-  const threeLinesHeight = 63;
+  // The rule follows the marked options, so a short screen may need its cue.
+  const showsRule = hasCueBelowText || all('[data-explanation]').every(isShown);
   return {
     outOfView: required
       .filter(({ elements, minCount }) => elements.length < minCount || !elements.every(isShown))
       .map(({ name }) => name)
-      .concat(ruleTop + threeLinesHeight > barTop ? 'the start of the rule' : [])
+      .concat(showsRule ? [] : 'the rule, or a cue for it,')
       .concat(
         hiddenOptions.length === 0 ? [] : hasCueBelowText ? 'an option, until the user follows the cue,' : 'an option',
       )

@@ -1,6 +1,6 @@
 /** The inputs for typed answers: a log or a number. */
 import { max, range } from 'd3';
-import { useEffect, useId, useState } from 'react';
+import { type CSSProperties, useEffect, useId, useState } from 'react';
 import { Button, IconButton } from '#ui/kit/controls/index.ts';
 import { TermBullet } from '#ui/kit/glyphs/index.ts';
 import { EntryBox } from '#ui/components/log-entry/EntryBox.tsx';
@@ -39,7 +39,7 @@ export function LogAnswerField({ server, correctAnswer }: { readonly server: num
       <label className={styles.instructions} htmlFor={id}>
         {lessonPlayerText.log(server)}
       </label>
-      <div className={styles.logEditor}>
+      <div className={styles.logEditor} style={{ '--log-length': currentLog.length } as CSSProperties}>
         <div className={styles.field}>
           <input
             id={id}

@@ -114,7 +114,7 @@ export const oneWayPartitions: Lesson = {
       run: 'withStickiness',
       startMarker: 'ignored',
       jumpsToStartMarker: true,
-      text: 'One fix is to combine CheckQuorum with leader stickiness: a server ignores RequestVote if it has heard from a leader within the minimum election timeout (§6). In this run, S1 has started ten elections and reached term 11, but S3 is still the leader of term 2. The one-way partition is about to heal.',
+      text: 'One fix adds leader stickiness: a server ignores RequestVote if it has heard from a leader within the minimum election timeout (§6). S1 has reached term 11, but S3 still leads term 2. The partition is about to heal.',
       slide: {
         headline: 'With leader stickiness, the others ignore S1',
         caption:

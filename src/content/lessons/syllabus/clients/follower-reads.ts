@@ -64,9 +64,11 @@ export const followerReads: Lesson = {
       startMarker: 'reads-2',
       jumpsToStartMarker: true,
       text:
-        'A client then doesn’t read older state than it has seen (dissertation §6.4.1). It sends the highest ' +
-        'applied index from its earlier responses, and a server that is behind that index delays the read (RI-6). ' +
-        'C1 has seen index 3, and C3 is a new client.',
+        'It is the highest index that the client has seen, and a server that is behind it delays the read ' +
+        '(dissertation §6.4.1). C1 has seen index 3, and C3 is a new client.',
+      more:
+        'Monotonic reads guarantee that a client does not read older state than it has already seen. Each response ' +
+        'includes the server’s last applied index, which is how a client learns the index to send (RI-6).',
       slide: {
         headline: 'With monotonic reads, clients send an index',
         caption: 'C1’s request will include the index from its last response. C3 is a new client.',

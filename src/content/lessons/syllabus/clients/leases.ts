@@ -31,9 +31,8 @@ export const leases: Lesson = {
       id: 'lease',
       startMarker: 'parted',
       text:
-        'With leader stickiness, a follower ignores RequestVote for 150 ms after each heartbeat. Once a majority ' +
-        'acknowledges a heartbeat, the leader holds a lease: a period in which it expects no other leader to be ' +
-        'elected (LL-1). All clocks are accurate.',
+        'With leader stickiness, followers ignore RequestVote for 150 ms after a heartbeat. So after a majority ' +
+        'replies, S1 expects no other leader for a while: this is its lease (LL-1). All clocks are accurate.',
       slide: {
         headline: 'S1 is partitioned just after renewing its lease',
         caption:

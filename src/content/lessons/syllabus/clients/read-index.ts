@@ -30,9 +30,9 @@ export const readIndexLesson: Lesson = {
       id: 'log',
       startMarker: 'x-is-2',
       text:
-        'S1 and S2 are partitioned from the other servers, and the write x=2 has completed on the new ' +
-        'leader, S3. The simplest way to prevent stale reads is to send each read through the log. The leader ' +
-        'appends the read as an entry, just like a write, and responds when it applies that entry. C1 will read x from S1, and C2 will read x from S3.',
+        'S1 and S2 are partitioned from the other servers, and the write x=2 has completed on the new leader, S3. ' +
+        'To prevent stale reads, a leader appends each read as an entry, and responds when it applies that entry. ' +
+        'C1 will read x from S1, and C2 will read x from S3.',
       slide: {
         headline: 'A read can go through the log like a write',
         caption: 'Each leader appends the read to its log. C1 will read x from S1, and C2 from S3.',

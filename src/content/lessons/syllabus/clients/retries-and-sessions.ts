@@ -202,8 +202,8 @@ export const retriesAndSessions: Lesson = {
       startMarker: 'expired',
       jumpsToStartMarker: true,
       text:
-        'Sessions use memory, so old sessions eventually expire (CL-5). In this run, the servers have room for a ' +
-        'single session. The response to C1 has been lost again.',
+        'Old sessions expire to save memory (CL-5), and these servers have room for a single session. The response ' +
+        'to C1 has been lost again.',
       slide: {
         headline: 'C2’s new session has evicted C1’s session',
         caption: 'The servers have room for a single session. The response to C1 was lost.',

@@ -111,7 +111,8 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'log-matching',
-      text: 'S1 and S2 share entry 2. By the first two properties, it has the same command in both.',
+      text: 'S1 and S2 share entry 2, and thus its command.',
+      more: 'Log Matching says that logs that share an entry are identical up to it. By the first two properties, an index and a term identify one command.',
       run: 'sharedEntry',
       startMarker: 'two-share',
       jumpsToStartMarker: true,
