@@ -223,11 +223,13 @@ async function inspectStep({ step, phase }: Position): Promise<{ outOfView: stri
     );
   }
   const isShown = (element: Element) => element.checkVisibility() && isInView(element);
-  /** The points are inside a rounded corner. A radio button lies over its whole option. */
+  /** The points are inside a rounded corner. */
   function isUncovered(element: Element): boolean {
     const { left, right, top, bottom } = element.getBoundingClientRect();
     return [left + 5, (left + right) / 2, right - 5].every((x) =>
-      [top + 5, bottom - 5].every((y) => element.contains(document.elementFromPoint(x, y))),
+      [top + 5, bottom - 5].every((y) =>
+        (element.closest('label') ?? element).contains(document.elementFromPoint(x, y)),
+      ),
     );
   }
   const options = all('[data-prompt] :is(button, input):not(h2 *)');

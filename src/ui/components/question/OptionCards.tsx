@@ -14,15 +14,20 @@ interface Props {
   readonly onChoose: (option: number) => void;
 }
 
+/** A drawn log takes about this many times the room of its text, as it is wider and doesn't wrap. */
+const DRAWING_FACTOR = 3;
+
 /** Tells the style sheet how many characters the longest option has, which decides how many options share a row. */
-const lengthStyleOf = (options: Props['options']): CSSProperties =>
-  ({ '--option-length': Math.max(...options.map((option) => optionText(option).length)) }) as CSSProperties;
+function lengthStyleOf(options: Props['options'], isDrawn: boolean): CSSProperties {
+  const length = Math.max(...options.map((option) => optionText(option).length));
+  return { '--option-length': isDrawn ? DRAWING_FACTOR * length : length } as CSSProperties;
+}
 
 /** Options as radio buttons. They have letters, because a number could be read as part of the answer. */
 export function OptionCards({ options, chosenIndex, drawOption, onChoose }: Props) {
   const name = useId();
   return (
-    <fieldset className={styles.options} style={lengthStyleOf(options)}>
+    <fieldset className={styles.options} style={lengthStyleOf(options, drawOption !== undefined)}>
       <legend className="visually-hidden">{questionText.options}</legend>
       {options.map((option, i) => (
         <label key={i} className={styles.option} data-chosen={i === chosenIndex || undefined}>
@@ -48,7 +53,11 @@ export function OptionCards({ options, chosenIndex, drawOption, onChoose }: Prop
 /** Options as buttons. A click submits the answer immediately. */
 export function OptionButtons({ options, drawOption, onChoose }: Omit<Props, 'chosenIndex'>) {
   return (
-    <ul className={styles.options} style={lengthStyleOf(options)} aria-label={questionText.options}>
+    <ul
+      className={styles.options}
+      style={lengthStyleOf(options, drawOption !== undefined)}
+      aria-label={questionText.options}
+    >
       {options.map((option, i) => (
         <li key={i}>
           <button type="button" className={styles.option} onClick={() => onChoose(i)}>

@@ -108,9 +108,9 @@ export const retriesAndSessions: Lesson = {
       startMarker: 'again',
       jumpsToStartMarker: true,
       text:
-        'Client sessions prevent duplicate execution (§8, dissertation §6.3). C1 registered one in entry 2 (CL-2), ' +
-        'and numbers its commands. A server saves each applied command’s sequence number and response in the ' +
-        'session. Entries 4 and 6 have the same number.',
+        'Client sessions prevent duplicate execution (§8, dissertation §6.3). C1 registered one in entry 2, and ' +
+        'numbers its commands. A server saves each applied command’s sequence number and response in the session. ' +
+        'Entries 4 and 6 have the same number.',
       slide: {
         headline: 'The retry puts x+1 in the log a second time',
         caption:
@@ -201,9 +201,7 @@ export const retriesAndSessions: Lesson = {
       run: 'expired',
       startMarker: 'expired',
       jumpsToStartMarker: true,
-      text:
-        'Old sessions expire to save memory (CL-5), and these servers have room for a single session. The response ' +
-        'to C1 has been lost again.',
+      text: 'To save memory, old sessions expire (CL-5). These servers keep one, and C1’s response was lost again.',
       slide: {
         headline: 'C2’s new session has evicted C1’s session',
         caption: 'The servers have room for a single session. The response to C1 was lost.',

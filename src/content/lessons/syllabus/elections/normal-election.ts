@@ -134,7 +134,7 @@ export const normalElection: Lesson = {
     },
     {
       id: 'next-election',
-      text: 'Heartbeats are AppendEntries RPCs with no entries. Election timeouts are at most 300 ms, and nothing will fail for the next 350 ms.',
+      text: 'Heartbeats are AppendEntries RPCs with no entries. The maximum election timeout is 300 ms, and nothing will fail for 350 ms.',
       slide: {
         headline: 'The leader sends periodic heartbeats',
         caption: 'No timeout is longer than 300 ms, and nothing fails.',

@@ -367,7 +367,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'commit-rule',
-      text: 'S5 can still win without x=A, which is from term 2.',
+      text: 'S5 can still win without that older entry.',
       run: 'figure8',
       startMarker: 'third-copy',
       jumpsToStartMarker: true,
