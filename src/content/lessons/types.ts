@@ -96,7 +96,7 @@ export interface LessonStep {
   readonly id: string;
   /** The ids of this lesson's removed steps whose point this step now teaches. */
   readonly formerIds?: readonly string[];
-  /** Mentions of servers (S3), terms (term 4) and the ids of Raft rules get special formatting. */
+  /** Adds to the slide's headline, and doesn't repeat it. Servers (S3), terms (term 4) and the ids of Raft rules get special formatting. */
   readonly text: string;
   /** Says what a story will show. The caption of `slide` ends with it, and `text` doesn't have it. */
   readonly introduction?: string;
@@ -225,6 +225,8 @@ export type AnswerPrompt =
   | {
       readonly kind: 'entry';
       readonly correctAnswer: readonly { readonly server: ServerId; readonly index: Index }[];
+      /** Set if the question names one server's log. Only that log's entries then have buttons. */
+      readonly server?: ServerId;
       /** The wrong entries that a slide lists as options, next to the first correct one. */
       readonly wrongOptions?: readonly { readonly server: ServerId; readonly index: Index }[];
     }

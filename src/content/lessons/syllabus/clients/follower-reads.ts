@@ -21,9 +21,8 @@ export const followerReads: Lesson = {
       id: 'any',
       startMarker: 'reads-2',
       text:
-        'To spread the load, this run lets any server serve reads from its own state machine. No server has ' +
-        'failed, but the link from S1 to S3 is slow. The write x=2 has completed, and C1 has just read the value ' +
-        '2 from S1.',
+        'To spread the load, each server answers from its own state machine. No server has failed, but the link ' +
+        'from S1 to S3 is slow. The write x=2 has completed, and C1 has just read the value 2 from S1.',
       slide: {
         headline: 'Any server may serve reads in this run',
         caption: 'The write x=2 has completed, and C1 has just read 2 from S1.',
@@ -65,10 +64,11 @@ export const followerReads: Lesson = {
       startMarker: 'reads-2',
       jumpsToStartMarker: true,
       text:
-        'Monotonic reads guarantee that a client does not read older state than it has already seen ' +
-        '(dissertation §6.4.1). Each response includes the server’s last applied index, and each request ' +
-        'includes the highest index that the client has seen. A server that is behind that index delays the read ' +
-        '(RI-6). C1 has seen index 3, and C3 is a new client.',
+        'It is the highest index that the client has seen, and a server that is behind it delays the read ' +
+        '(dissertation §6.4.1). C1 has seen index 3, and C3 is a new client.',
+      more:
+        'Monotonic reads guarantee that a client does not read older state than it has already seen. Each response ' +
+        'includes the server’s last applied index, which is how a client learns the index to send (RI-6).',
       slide: {
         headline: 'With monotonic reads, clients send an index',
         caption: 'C1’s request will include the index from its last response. C3 is a new client.',
@@ -123,10 +123,9 @@ export const followerReads: Lesson = {
       startMarker: 'asked',
       jumpsToStartMarker: true,
       text:
-        'A follower can also serve linearizable reads (dissertation §6.4). In a follower read, the follower ' +
-        'requests a readIndex from the leader and responds once it has applied the log up to that index (RI-5). ' +
-        'Here, S1 and S2 are partitioned from the other servers, and the write x=2 has completed on S3. C1 reads ' +
-        'x from S2, and C2 reads x from S4.',
+        'A follower that has applied its log up to that index can serve a linearizable read (dissertation §6.4, ' +
+        'RI-5). S1 and S2 are partitioned from the rest, and x=2 has completed on S3. C1 reads x from S2, and C2 ' +
+        'reads x from S4.',
       slide: {
         headline: 'Followers ask their leader for a readIndex',
         caption: 'C1 reads x from S2, and C2 reads x from S4.',

@@ -29,7 +29,7 @@ export const readIndexOnNewLeader: Lesson = {
       id: 'rule',
       formerIds: ['crash'],
       startMarker: 'held',
-      text: 'The write x=2 succeeded once S1 and S2 stored it, and then S1 crashed. The new leader, S2, has every committed entry. Even so, it delays C1’s read until an entry from its own term is committed (§8, RI-1).',
+      text: 'The write x=2 succeeded once S1 and S2 stored it, and then S1 crashed. S2 has every committed entry. Even so, it delays C1’s read until an entry from its own term is committed (§8, RI-1).',
       slide: {
         headline: 'New leader S2 delays a read',
         caption: 'The write x=2 succeeded before S1 crashed. S2 has every committed entry, but it delays C1’s read.',
@@ -41,6 +41,7 @@ export const readIndexOnNewLeader: Lesson = {
         text: 'What is the last entry that a majority must store before the read can proceed? Click it in S2’s log.',
         prompt: {
           kind: 'entry',
+          server: 2,
           correctAnswer: [{ server: 2, index: 4 }],
           wrongOptions: [
             { server: 2, index: 2 },
@@ -65,7 +66,7 @@ export const readIndexOnNewLeader: Lesson = {
       formerIds: ['elected'],
       run: 'task',
       startMarker: 'end',
-      text: 'In this new example, a new leader uses its commitIndex as the readIndex immediately. It still confirms its leadership with a majority, and any reply in its term counts, even a rejection.',
+      text: 'Here, a new leader uses its commitIndex as the readIndex immediately. It still confirms its leadership with a majority, and any reply in its term counts, even a rejection.',
       slide: {
         headline: 'What if a new leader did not wait?',
         caption:
@@ -95,10 +96,10 @@ export const readIndexOnNewLeader: Lesson = {
       jumpsToStartMarker: true,
       startMarker: 'fresh',
       text:
-        'Back in the first run, C1’s read returns 2. With ReadIndex, a leader waits for three things (dissertation §6.4): an entry from ' +
-        'its own term must be committed (RI-1), a majority must acknowledge its heartbeats (RI-3), and ' +
-        'lastApplied must reach the readIndex (RI-4). The no-op entry satisfies the first condition even if no ' +
-        'client writes anything.',
+        'C1’s read returns 2. With ReadIndex, a leader waits for three things (dissertation §6.4): an entry from ' +
+        'its own term must be committed (RI-1), a majority must acknowledge its heartbeats (RI-3), and lastApplied ' +
+        'must reach the readIndex (RI-4). The no-op entry satisfies the first condition even if no client writes ' +
+        'anything.',
       slide: {
         headline: 'The read waits for a commit and then for a majority',
         caption:

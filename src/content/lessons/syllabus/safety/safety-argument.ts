@@ -37,7 +37,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'election-safety',
-      text: 'Election Safety: a term has at most one leader. S1 has won term 1. Majorities overlap, so S5 needs one of S1’s voters, and asks S3.',
+      text: 'S1 has won term 1. Majorities overlap, so S5 needs one of S1’s voters, and asks S3.',
       startMarker: 's1-leads',
       jumpsToStartMarker: true,
       slide: {
@@ -91,7 +91,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'append-only',
-      text: 'Leader Append-Only: a leader never overwrites or deletes entries in its log. Only followers do.',
+      text: 'A leader never overwrites or deletes entries in its log. Only followers do.',
       more: 'A new leader keeps even the uncommitted entries of earlier terms, and replicates them with their original terms.',
       startMarker: 'appended',
       jumpsToStartMarker: true,
@@ -111,7 +111,8 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'log-matching',
-      text: 'Log Matching: logs that share an entry are identical up to it. S1 and S2 share entry 2. By the first two properties, its index and term identify one command.',
+      text: 'S1 and S2 share entry 2, and thus its command.',
+      more: 'Log Matching says that logs that share an entry are identical up to it. By the first two properties, an index and a term identify one command.',
       run: 'sharedEntry',
       startMarker: 'two-share',
       jumpsToStartMarker: true,
@@ -224,7 +225,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'overlap',
-      text: 'In this new example, a majority stores x=1, so every winner needs a voter from that majority. That starts the argument for Leader Completeness: leaders of later terms have every committed entry (§5.4.3).',
+      text: 'A majority stores x=1, so every winner needs a voter from that majority. That starts the argument for Leader Completeness: leaders of later terms have every committed entry (§5.4.3).',
       startMarker: 's4-voted',
       jumpsToStartMarker: true,
       slide: {
@@ -242,7 +243,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'voter',
-      text: 'The argument needs that voter to store x=1 before it votes. S4 has voted in term 2, and now S1’s delayed x=1 arrives.',
+      text: 'The argument needs the opposite order. S4 has voted in term 2, and now S1’s delayed x=1 arrives.',
       more: 'The voter also still has x=1 when it votes. For the induction, assume that all leaders so far had x=1. Then none of them deleted x=1 or sent a conflicting entry.',
       startMarker: 's4-voted',
       jumpsToStartMarker: true,
@@ -366,7 +367,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'commit-rule',
-      text: 'In Figure 8, S3 voted in term 3 before it stored x=A from term 2. S5 can still win without x=A.',
+      text: 'S5 can still win without that older entry.',
       run: 'figure8',
       startMarker: 'third-copy',
       jumpsToStartMarker: true,
@@ -421,7 +422,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'state-machine-safety',
-      text: 'State Machine Safety: no two servers apply different entries at the same index.',
+      text: 'No two servers apply different entries at the same index.',
       more: 'A follower advances commitIndex only as far as a request has confirmed that its log matches the leader’s. Servers apply entries in index order, so they all execute the same commands in the same order.',
       run: 'main',
       startMarker: 's5-leads',
@@ -461,7 +462,7 @@ export const safetyArgument: Lesson = {
         },
         playUntilMarker: 'applied',
         because:
-          'A server applies only committed entries. Every later leader has those same entries, so no other entry can be applied in their place.',
+          'Every later leader has all committed entries, so once a server has applied one of them, no other entry can be applied in its place.',
         answerSlide: {
           headline: 'Servers apply only committed entries',
           caption: 'Every later leader has those same entries, so no other entry can be applied in their place.',
