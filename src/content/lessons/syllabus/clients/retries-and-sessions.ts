@@ -108,9 +108,9 @@ export const retriesAndSessions: Lesson = {
       startMarker: 'again',
       jumpsToStartMarker: true,
       text:
-        'Client sessions prevent duplicate execution (§8, dissertation §6.3). C1 registered one in entry 2, and ' +
-        'numbers its commands. A server saves each applied command’s sequence number and response in the session. ' +
-        'Entries 4 and 6 have the same number.',
+        'Client sessions prevent duplicate execution (§8). C1 registered one in entry 2, and gives each command a ' +
+        'sequence number. The session saves the last applied number and its response. Entries 4 and 6 have the ' +
+        'same number.',
       slide: {
         headline: 'The retry puts x+1 in the log a second time',
         caption:
