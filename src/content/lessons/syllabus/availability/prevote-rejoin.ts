@@ -167,7 +167,7 @@ export const preVoteRejoin: Lesson = {
       run: 'withPreVote',
       startMarker: 's5-misses',
       jumpsToStartMarker: true,
-      text: 'PreVote prevents this disruption (dissertation §9.6). A server that times out first asks whether the others would vote for it, and increments its term only if a majority grants this pre-vote. A server denies it if it has recently heard from a leader, or if the requester’s log is less up-to-date than its own.',
+      text: 'PreVote prevents this disruption (dissertation §9.6). A server that times out first asks whether the others would vote for it, and increments its term only if a majority grants this pre-vote. A server denies the pre-vote if it has recently heard from a leader, or if the requester’s log is less up-to-date than its own.',
       slide: {
         headline: 'With PreVote, S5 is isolated again',
         caption:

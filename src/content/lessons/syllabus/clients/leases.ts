@@ -93,8 +93,8 @@ export const leases: Lesson = {
       startMarker: 'x-is-2',
       jumpsToStartMarker: true,
       text:
-        'This run has the same partition, and S1’s clock has been slow since it began. About 240 ms have passed, ' +
-        'and the write x=2 has completed on S3.',
+        'In this run, S1’s clock has been slow since the partition began. About 240 ms have passed, and the write ' +
+        'x=2 has completed on S3.',
       slide: {
         headline: 'S1’s clock runs at a quarter of normal speed',
         caption: 'S1’s clock has been slow since the partition began.',
@@ -226,8 +226,8 @@ export const leases: Lesson = {
         hint: 'Do the rules in Figure 2 of the paper give S2 any reason to deny its vote?',
         playUntilMarker: 's3-leads',
         because:
-          'A lease is unsafe without leader stickiness, because nothing stops the followers from voting for a new ' +
-          'leader (LL-2).',
+          'Without leader stickiness, nothing stops S2 from electing S3 during S1’s lease, so the lease is unsafe ' +
+          '(LL-2).',
         answerSlide: {
           headline: 'S3 is elected while S1’s lease is still valid',
           caption: 'Without leader stickiness, nothing stops S2 from voting for S3.',

@@ -78,8 +78,8 @@ export const readIndexLesson: Lesson = {
       startMarker: 'noted', // S1 has just recorded the readIndex.
       jumpsToStartMarker: true,
       text:
-        'ReadIndex is cheaper (dissertation §6.4). S1 saves its commitIndex as the readIndex, and checks with a ' +
-        'majority that it still leads.',
+        'ReadIndex is cheaper (dissertation §6.4). For C1’s read, S1 saves its commitIndex as the readIndex, and ' +
+        'checks with a majority that it still leads.',
       more:
         'The leader records the readIndex when the read arrives (RI-2). If a majority then acknowledges its ' +
         'heartbeats, no newer leader existed at that time (RI-3).',

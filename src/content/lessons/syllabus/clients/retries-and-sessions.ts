@@ -108,9 +108,9 @@ export const retriesAndSessions: Lesson = {
       startMarker: 'again',
       jumpsToStartMarker: true,
       text:
-        'Client sessions prevent duplicate execution (§8). C1 registered one in entry 2, and gives each command a ' +
-        'sequence number. The session saves the last applied number and its response. Entries 4 and 6 have the ' +
-        'same number.',
+        'Client sessions prevent duplicate execution (§8). C1 registered one in entry 2, and numbers its commands. ' +
+        'The session saves the last applied sequence number and its response. Entries 4 and 6 share a sequence ' +
+        'number.',
       slide: {
         headline: 'The retry puts x+1 in the log a second time',
         caption:
@@ -201,7 +201,7 @@ export const retriesAndSessions: Lesson = {
       run: 'expired',
       startMarker: 'expired',
       jumpsToStartMarker: true,
-      text: 'To save memory, old sessions expire (CL-5). These servers keep one, and C1’s response was lost again.',
+      text: 'To save memory, old sessions expire (CL-5). Here, just one session fits. C1’s response was lost again.',
       slide: {
         headline: 'C2’s new session has evicted C1’s session',
         caption: 'The servers have room for a single session. The response to C1 was lost.',

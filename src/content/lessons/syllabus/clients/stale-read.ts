@@ -87,8 +87,8 @@ export const staleRead: Lesson = {
       id: 'cut',
       startMarker: 'writes-5',
       text:
-        'S1 and S2 are now cut off from the other three servers. The clients can still reach every server, so x=5 ' +
-        'arrives at S1.',
+        'S1 and S2 are now separated from the other three servers. The clients can still reach every server, so ' +
+        'x=5 arrives at S1.',
       slide: {
         headline: 'C1 sends a write to the partitioned leader',
         caption:

@@ -31,7 +31,7 @@ export const failureRecovery: Lesson = {
     },
     {
       id: 'the-leader-crashes',
-      text: 'The four followers no longer receive its heartbeats.',
+      text: 'The other four servers are still running.',
       slide: {
         headline: 'S1, the leader, has crashed',
         caption: '',

@@ -85,7 +85,7 @@ export const replicatedLog: Lesson = {
     },
     {
       id: 'one-value',
-      text: 'Once a majority stores the leader’s new entry, it is committed: the write is permanent. To apply a committed entry is to execute it, in log order. Here, the state machine holds x.',
+      text: 'Once a majority stores the leader’s new entry, it is committed: the write is permanent. Servers apply (execute) only committed entries, in log order. Here, the state machine holds x.',
       startMarker: 'same-order',
       slide: {
         headline: 'Each server applies its log to a state machine',
@@ -116,6 +116,7 @@ export const replicatedLog: Lesson = {
           focus: { views: ['logs'], fields: ['stateMachine'], entries: [{ index: 2 }] },
         },
       },
+      modelCheckerClaims: ['applies-only-committed-entries'],
     },
     {
       id: 'old-message',

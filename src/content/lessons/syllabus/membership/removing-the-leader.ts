@@ -62,9 +62,9 @@ export const removingTheLeader: Lesson = {
       run: 'tooEarly',
       startMarker: 's2-refused',
       jumpsToStartMarker: true,
-      text: 'No other server received C_new. S2 then started an election, but S1’s log is more up-to-date.',
+      text: 'The rule to wait is off, so just S1 has C_new. S1 denied S2 its vote: S1’s log is more up-to-date.',
       slide: {
-        headline: 'In this run, S1 steps down too early',
+        headline: 'Now a removed leader steps down immediately',
         caption: 'No other server has received C_new, and S1 has denied S2 its vote.',
         focus: { views: ['logs'], entries: [{ server: 1, index: 2 }], fields: ['configuration'] },
       },

@@ -111,7 +111,7 @@ export const fastLogBacktracking: Lesson = {
     },
     {
       id: 'what-remains',
-      text: 'S1 repairs it last. It has one entry more than S1’s.',
+      text: 'S1 repairs S7 last. S7 has one entry more than S1.',
       slide: {
         headline: 'S7’s log differs from S1’s after index 3',
         caption: 'S7 has eleven entries, one more than S1.',
@@ -198,10 +198,10 @@ export const fastLogBacktracking: Lesson = {
         hint: 'Which followers already have an entry at index 11?',
         playUntilMarker: 'all-equal',
         because:
-          'S4 and S5 already had an entry from an earlier term at that index. They deleted it and any entries after ' +
+          'S4 and S5 each had a conflicting entry 11, from an earlier term. They deleted it and any entries after ' +
           'it, and then appended the leader’s entry.',
         answerSlide: {
-          headline: 'Entry 11 conflicts with S4’s and S5’s entries',
+          headline: 'Entry 11 makes S4 and S5 delete their extra entries',
           caption: 'S4 and S5 delete their entry 11 and everything after it, and then append the leader’s entry.',
         },
       },

@@ -177,7 +177,7 @@ export const leaderCrashes: Lesson = {
     },
     {
       id: 'heartbeat',
-      text: 'The heartbeat carries no entries.',
+      text: 'S3’s own log is still empty.',
       slide: {
         headline: 'S3 sends its first heartbeat to S2',
         caption: '',

@@ -28,7 +28,7 @@ export const figure8WithCommitRule: Lesson = {
     {
       id: 'a',
       startMarker: 'two-copies',
-      text: 'Figure 8 of the paper has five stages. In the first, S1 leads term 2, and S2 has stored its entry.',
+      text: 'Figure 8 of the paper has five stages. In the first, S1 leads term 2, and S2 has stored S1’s entry.',
       slide: {
         headline: '(a) S1 replicates x=A to one follower',
         caption:

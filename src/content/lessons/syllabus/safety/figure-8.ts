@@ -36,7 +36,7 @@ export const figure8: Lesson = {
     {
       id: 'a',
       startMarker: 'two-copies',
-      text: 'S1 is the leader of term 2, and S2 now has its entry 2.',
+      text: 'S1 is the leader of term 2, and S2 now has S1’s entry 2.',
       slide: {
         headline: '(a) S1 replicates x=A to one follower',
         caption: 'S1 is the leader of term 2. Entry 2 is on two of the five servers.',

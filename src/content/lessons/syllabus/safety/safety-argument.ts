@@ -367,7 +367,7 @@ export const safetyArgument: Lesson = {
     },
     {
       id: 'commit-rule',
-      text: 'S5 can still win without that older entry.',
+      text: 'S5 can still win without x=A, S1’s older entry.',
       run: 'figure8',
       startMarker: 'third-copy',
       jumpsToStartMarker: true,
@@ -462,7 +462,7 @@ export const safetyArgument: Lesson = {
         },
         playUntilMarker: 'applied',
         because:
-          'Every later leader has all committed entries, so once a server has applied one of them, no other entry can be applied in its place.',
+          'A server waits until an entry is committed. Every later leader then has that entry, so no other entry can be applied in its place.',
         answerSlide: {
           headline: 'Servers apply only committed entries',
           caption: 'Every later leader has those same entries, so no other entry can be applied in their place.',
