@@ -63,6 +63,8 @@ export interface StillLayout extends EntryStyle, StillScale {
   readonly tableRight: number;
   /** The distance from one row to the next. */
   readonly pitch: number;
+  /** Set if the rows take their places from another layout. It replaces the usual result of `offsetInRow`. */
+  readonly keptOffset?: number;
   /** A field without a column becomes a note. */
   readonly fields: ReadonlyMap<string, Extent>;
   readonly notes: Extent & {
@@ -88,13 +90,14 @@ export function layoutOfStill(layout: StillLayout, still: Still): StillLayout {
 export const heightOfLayout = ({ order, pitch, footerHeight, legendHeight }: StillLayout): number =>
   HEADER_HEIGHT + order.length * pitch + footerHeight + legendHeight;
 
+/** The distance from the top of a row to the middle of its entries. */
+export const offsetInRow = ({ keptOffset, notes, pitch, cellHeight }: StillLayout): number =>
+  keptOffset ??
+  (notes.isBelowRow ? cellHeight / 2 + Math.min(4, pitch - cellHeight - NOTE_LINE_HEIGHT - 1) : pitch / 2);
+
 /** The middle of a server's entries. */
 export const rowY = (layout: StillLayout, id: ServerId): number =>
-  HEADER_HEIGHT +
-  layout.order.indexOf(id) * layout.pitch +
-  (layout.notes.isBelowRow
-    ? layout.cellHeight / 2 + Math.min(4, layout.pitch - layout.cellHeight - NOTE_LINE_HEIGHT - 1)
-    : layout.pitch / 2);
+  HEADER_HEIGHT + layout.order.indexOf(id) * layout.pitch + offsetInRow(layout);
 
 const keepsRowsInPlace = (room: StillRoom): boolean => room.awaits === 'entry' || Boolean(room.reservedLineCount);
 

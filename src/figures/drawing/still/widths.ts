@@ -157,6 +157,8 @@ function wantedLogsWidth(table: TableMeasurements, room: StillRoom, rest: number
   if (room.width >= WIDE_WIDTH) return Math.max(table.logsWidth, rest - MARGIN_SHARE * room.width);
   const { ample } = COLUMN_PITCHES;
   if (!below || below.cellHeight < TWO_LINE_HEIGHT) return table.logsWidth;
+  // Empty cells are worth less than notes beside their rows.
+  if (room.keptScale && table.columns.length === 0) return room.keptScale.columnPitch;
   return Math.max(
     logsWidthWith(table, ({ widths }) => Math.max(widths.short, ample)) + (room.awaits === 'answer' ? ample : 0),
     MIN_COLUMN_COUNT * ample,

@@ -85,6 +85,17 @@ describe('a story on a phone', { tags: ['slow'] }, () => {
     }
   });
 
+  test('has its notes beside the rows while the logs are short, without moving the rows', async () => {
+    const steps = ['elect S1: One.', 'write: Two.', 'replicate: Three.', 'write 4 entries: Four.'];
+    const text = ['servers: 3', 'options: no noop', ...steps.flatMap((step) => [step, 'focus: logs'])].join('\n');
+    const drawings = (await loadStory({ text }))(SIZES[2]!).map(({ drawn }) => drawn);
+    const isBelowRow = drawings.map(
+      ({ shapes, lane }) => shapes.find(({ name }) => name === 'notes:1')!.y > lane.ys.get(1)! + 15,
+    );
+    expect(isBelowRow).toEqual([false, false, false, true]);
+    expect(new Set(drawings.map(({ lane }) => lane.ys.get(3))).size).toBe(1);
+  });
+
   test('draws the slides up to a question without regard to those after it', async () => {
     const start = [
       'servers: 3',

@@ -2,6 +2,7 @@
 import {
   layoutOfStill,
   layOutStills,
+  offsetInRow,
   type StillLayout,
   type StillRoom,
   type StillScale,
@@ -55,7 +56,9 @@ export function sharedLayoutOf(
   const shared = { ...layout, coloring: own.coloring };
   const possible = contentsOf(still, own);
   const lost = contentsOf(still, shared).map((count, i) => count < possible[i]!);
-  if (!lost.includes(true)) return shared;
+  // A note between two rows could belong to either, so a slide with short logs has its notes beside them.
+  const prefersOwnNotes = room.keptScale && shared.notes.isBelowRow && !own.notes.isBelowRow && own.notes.height > 0;
+  if (!lost.includes(true)) return (prefersOwnNotes && inRowsOf(shared, own, still)) || shared;
   if (!room.keptScale) return own;
   // The notes are the last of the contents. Those in the footer are not lost, so they are no reason to move the rows.
   const saysAsMuch = shared.notes.areInFooter && lost.indexOf(true) === lost.length - 1;
@@ -68,11 +71,12 @@ function inRowsOf(shared: StillLayout, own: StillLayout, still: Still): StillLay
   const losesLegend = legendHeight === 0 && own.legendHeight > 0;
   const fits = own.footerHeight <= footerHeight && own.cellHeight === cellHeight && !losesLegend;
   if (!fits || (own.notes.isBelowRow && !shared.notes.isBelowRow)) return null;
+  const keptOffset = offsetInRow(shared);
   const notes = {
     ...own.notes,
-    height: Math.min(own.notes.height, pitch - (own.notes.isBelowRow ? cellHeight + 2 : 1)),
+    height: Math.min(own.notes.height, own.notes.isBelowRow ? pitch - cellHeight - 2 : 2 * keptOffset - 1),
   };
-  const moved = { ...own, pitch, footerHeight, legendHeight, order, notes };
+  const moved = { ...own, pitch, keptOffset, footerHeight, legendHeight, order, notes };
   return omittedNotesOf(still, moved).length <= omittedNotesOf(still, own).length ? moved : null;
 }
 
