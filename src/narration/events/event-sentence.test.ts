@@ -321,7 +321,7 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
     [
       { what: 'doesNotCampaign', because: 'removed' },
       'S3 does not start an election',
-      'S3 is no longer a member of the cluster.',
+      'S3 is not in the configuration that it uses.',
       'LN-1',
       'hollow',
     ],

@@ -69,7 +69,8 @@ export const MEMBERSHIP_REASONS = {
   doesNotCampaign: ({ because: cause }, me) => {
     const reasons = {
       learner: richText`${serverRef(me)} is a learner, and a learner cannot become the leader.`,
-      removed: richText`${serverRef(me)} is no longer a member of the cluster.`,
+      // The server may also be a new one that has not been added yet.
+      removed: richText`${serverRef(me)} is not in the configuration that it uses.`,
       newServer: richText`${serverRef(me)} does not have a configuration yet.`,
     };
     return rejectionReason('LN-1', reasons[cause]);

@@ -33,7 +33,10 @@ export function commandHeading(
           : 'It stops responding, and keeps only what it has written to disk.',
       };
     case 'restart':
-      return { text: `S${command.args.server} restarts`, why: basis === 'nothing' ? '' : restartReason(lost!) };
+      return {
+        text: `S${command.args.server} restarts`,
+        why: basis === 'nothing' ? '' : restartReason(lost!, command.args.lose),
+      };
     case 'pause':
       return { text: `${server} pauses`, why };
     case 'stall':
@@ -66,15 +69,16 @@ export function commandHeading(
   }
 }
 
-function restartReason({ term, vote, entries }: LostState): string {
+function restartReason({ term, vote, entries }: LostState, erased = 'none'): string {
   const losses = [
     ...(term === null ? [] : ['its term']),
     ...(vote === null ? [] : ['its vote']),
     ...(entries === null ? [] : [plainText(entryRangeText(entries.firstIndex, entries.lastIndex))]),
   ];
-  return losses.length === 0
+  if (losses.length > 0) return `It comes back as a follower, but has lost ${formatList(losses, 'and')}.`;
+  return erased === 'none'
     ? 'It comes back as a follower, with the term, vote and log from its disk.'
-    : `It comes back as a follower, but has lost ${formatList(losses, 'and')}.`;
+    : 'It comes back as a follower. The erased part of its disk was empty.';
 }
 
 const namesOf = (servers: readonly number[]): string =>

@@ -255,3 +255,10 @@ test('a committed entry never has the name of one that the step has deleted', ()
   expect(told(3, noOps)).toMatch(/S1 deletes entry 1\. S2 advances commitIndex to 1\.$/);
   expect(told(3, [elect(1), READ])).toMatch(/Entry 1 is committed\.$/);
 });
+
+test('a restart that erases a vote never says that the vote comes from the disk', () => {
+  const erase: StepInput = { name: 'restart', args: { server: 3, lose: 'vote' } };
+  expect(told(3, [crash(3), erase])).toMatch(/The erased part of its disk was empty\.$/);
+  expect(told(3, [elect(1), crash(3), erase])).toMatch(/but has lost its vote\.$/);
+  expect(told(3, [crash(3), restart(3)])).toMatch(/with the term, vote and log from its disk\.$/);
+});
