@@ -5,9 +5,9 @@ import { REMARK_HEIGHT } from './footer.ts';
 import { HEADER_HEIGHT, LEGEND_LINE_HEIGHT, MAX_CELL_HEIGHTS } from './heights.ts';
 import type { StillRoom, StillScale } from './layout.ts';
 import { COLUMN_GAP } from './log-columns.ts';
-import { measureTable, widthWithGaps } from './measurements.ts';
+import { GAP, measureTable, widthOfNotes, widthWithGaps } from './measurements.ts';
 import { NOTE_LINE_HEIGHT } from './notes.ts';
-import { COLUMN_PITCHES, logsWidthWith, MIN_COLUMN_COUNT, usedLaneWidth } from './widths.ts';
+import { COLUMN_PITCHES, logsWidthWith, MIN_COLUMN_COUNT, NOTE_WIDTHS, usedLaneWidth } from './widths.ts';
 
 /** From the usual pitch to the least one that has room for a command such as x=1. */
 const PITCHES = [COLUMN_PITCHES.ample, 47, 40, 33] as const;
@@ -15,15 +15,18 @@ const PITCHES = [COLUMN_PITCHES.ample, 47, 40, 33] as const;
 const ROW_GAP = NOTE_LINE_HEIGHT + 4;
 const OTHER_HEIGHT = HEADER_HEIGHT + 2 * REMARK_HEIGHT + LEGEND_LINE_HEIGHT;
 
-export function storyScale(
-  stills: readonly Still[],
-  { width, height, awaits }: Pick<StillRoom, 'width' | 'awaits'> & { readonly height: number },
-): StillScale {
+interface StoryRoom extends Pick<StillRoom, 'width' | 'awaits'> {
+  readonly height: number;
+  /** Questions divide a story into parts, which agree on one size more often if none of them makes room for notes. */
+  readonly isWholeStory: boolean;
+}
+
+export function storyScale(stills: readonly Still[], { width, height, awaits, isWholeStory }: StoryRoom): StillScale {
   const rowCount = Math.max(...stills.map(({ rows }) => rows.length));
   const freeHeight = Math.floor((height - OTHER_HEIGHT) / rowCount - ROW_GAP);
   const cellHeight = Math.max(TWO_LINE_HEIGHT, Math.min(MAX_CELL_HEIGHTS.narrow, freeHeight));
   const tableRoom = width - usedLaneWidth(stills, 'narrow');
-  const columnPitch = Math.min(...stills.map((still) => pitchFor(still, tableRoom, cellHeight)));
+  const columnPitch = Math.min(...stills.map((still) => pitchFor(still, tableRoom, cellHeight, isWholeStory)));
   const filledCount = Math.max(...stills.map(({ indexes }) => indexes.length));
   const length = Math.max(MIN_COLUMN_COUNT, filledCount + Number(awaits !== undefined));
   const lastColumns = Array.from({ length }, (_, i) => ({
@@ -37,11 +40,19 @@ export function storyScale(
   return { cellHeight, columnPitch, lastColumns };
 }
 
-/** The highest pitch that leaves the first field its column. A still that is too full for any pitch constrains no other. */
-function pitchFor(still: Still, room: number, cellHeight: number): number {
+/**
+ * The highest pitch that leaves the first field its column, and if possible the notes a place beside the rows. A still
+ * that is too full for any pitch constrains no other.
+ */
+function pitchFor(still: Still, room: number, cellHeight: number, makesRoomForNotes: boolean): number {
   const table = measureTable([still], cellHeight);
   const logsRoom = room - table.serverWidth - widthWithGaps(table.fields.slice(0, 1).map(({ narrow }) => narrow));
-  const fits = (pitch: number): boolean =>
-    logsWidthWith(table, ({ widths, isFolded }) => Math.max(widths.short, isFolded ? 0 : pitch)) <= logsRoom;
-  return PITCHES.find(fits) ?? PITCHES[0];
+  const spareAt = (pitch: number): number =>
+    logsRoom - logsWidthWith(table, ({ widths, isFolded }) => Math.max(widths.short, isFolded ? 0 : pitch));
+  const notesWidth = GAP + Math.min(NOTE_WIDTHS.least, widthOfNotes([still]));
+  return (
+    PITCHES.slice(0, -1).find((pitch) => makesRoomForNotes && spareAt(pitch) >= notesWidth) ??
+    PITCHES.find((pitch) => spareAt(pitch) >= 0) ??
+    PITCHES[0]
+  );
 }

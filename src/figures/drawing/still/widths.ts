@@ -20,7 +20,7 @@ export type Widths = Omit<StillLayout, 'coloring' | 'terms' | 'width' | 'order' 
 
 export const LANE_WIDTHS = { narrow: 32, wide: 46, forClients: 14 };
 /** In less than `short`, "committed" would break inside the word. */
-const NOTE_WIDTHS = { short: 84, least: 104, narrow: 150, wide: 190, preferred: 250 };
+export const NOTE_WIDTHS = { short: 84, least: 104, narrow: 150, wide: 190, preferred: 250 };
 const MIN_LOGS_WIDTH = 100;
 /** The fields and the notes of a wide still share this much of its width, so that neither changes the size of an entry. */
 const MARGIN_SHARE = 0.385;

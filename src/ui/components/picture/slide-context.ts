@@ -13,7 +13,7 @@ export interface SlideSetting {
   /** Set for an answer and its parts. They keep the scale of their question, which is the last slide of `ensemble`. */
   readonly keepsScale?: boolean;
   /** Set for a story. On a phone, all of its slides have entries of one size. */
-  readonly isStory?: boolean;
+  readonly storyKind?: 'plain' | 'withQuestions';
   /** Set if other slides have a view beside the ring. */
   readonly keepsRoomBesideRing: boolean;
   readonly played?: PlayedClip<Scene> | undefined;

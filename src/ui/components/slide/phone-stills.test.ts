@@ -86,7 +86,7 @@ describe('a story on a phone', { tags: ['slow'] }, () => {
   });
 
   test('has its notes beside the rows while the logs are short, without moving the rows', async () => {
-    const steps = ['elect S1: One.', 'write: Two.', 'replicate: Three.', 'write 4 entries: Four.'];
+    const steps = ['elect S1: One.', 'write: Two.', 'write 2 entries: Three.', 'write 2 entries: Four.'];
     const text = ['servers: 3', 'options: no noop', ...steps.flatMap((step) => [step, 'focus: logs'])].join('\n');
     const drawings = (await loadStory({ text }))(SIZES[2]!).map(({ drawn }) => drawn);
     const isBelowRow = drawings.map(

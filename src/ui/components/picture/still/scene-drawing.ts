@@ -45,7 +45,7 @@ export interface SceneDrawing {
 /** Changes a scene's still before it is laid out. */
 export type StillAdaptation = (still: Still, scene: Scene) => Still;
 
-type StillSetting = { readonly [Key in 'ensemble' | 'keepsScale' | 'isStory']?: SlideSetting[Key] | undefined };
+type StillSetting = { readonly [Key in 'ensemble' | 'keepsScale' | 'storyKind']?: SlideSetting[Key] | undefined };
 
 /** A phone's question leaves the rest of a higher box to its answer, which often has more lines below its rows. */
 const MAX_QUESTION_HEIGHT_ON_PHONE = 288;
@@ -53,7 +53,7 @@ const MAX_QUESTION_HEIGHT_ON_PHONE = 288;
 /** Makes and lays out the stills for a view of one size. */
 function createDrafter(
   { width, height }: PictureSize,
-  { ensemble = [], isStory = false }: StillSetting,
+  { ensemble = [], storyKind }: StillSetting,
   adapt: StillAdaptation,
   isCompared: boolean,
 ) {
@@ -83,10 +83,15 @@ function createDrafter(
   }
 
   function layoutOf(slideScene: SlideScene, stills = [stillFor(slideScene)]): StillLayout {
-    const keepsStoryScale = isStory && isNarrow && ensemble.length > 0 && hasOnlyLogs(slideScene.scene.focus);
+    const keepsStoryScale =
+      storyKind !== undefined && isNarrow && ensemble.length > 0 && hasOnlyLogs(slideScene.scene.focus);
     const story = keepsStoryScale && {
       height: room.height,
-      keptScale: sharedScaleOf(ensemble, { ...room, awaits: awaitedBy(ensemble.at(-1)!) }, stillFor),
+      keptScale: sharedScaleOf(
+        ensemble,
+        { ...room, awaits: awaitedBy(ensemble.at(-1)!), isWholeStory: storyKind === 'plain' },
+        stillFor,
+      ),
     };
     const own = layOutStills(stills, { ...roomFor(slideScene, awaitedBy(slideScene)), ...story });
     if (ensemble.length < 2) return own;
