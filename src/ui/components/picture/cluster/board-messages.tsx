@@ -143,7 +143,7 @@ function RestingMessage(props: DrawnMessage & { readonly mark: MessageMark; read
       cornerRadius={cornerRadius}
       isRaised
     >
-      {outline && <rect className={outline} {...rectOf(insetBox(box, -3))} rx={cornerRadius + 3} />}
+      {outline && <rect className={outline} {...rectOf(box)} rx={cornerRadius} />}
       <g opacity={opacityOf(message, scene)}>
         <MessageIcon message={message} route={route} at={at} />
       </g>
