@@ -26,7 +26,9 @@ export function FullBar(props: Props): ReactNode {
     <div className={cx(styles.bar, styles.full)} role="group" aria-label={viewerText.controls}>
       <div className={styles.place}>{slider ?? place}</div>
       <div className={styles.tools}>
-        {[...(help ? [help] : []), ...tools].map((button, i) => (
+        {/* The help has a button of its own, so that a tool never takes its place while it has the focus. */}
+        {help && <BarButton button={help} variant={help.isQuiet ? 'quiet' : 'plain'} />}
+        {tools.map((button, i) => (
           <BarButton key={i} button={button} variant={button.isQuiet ? 'quiet' : 'plain'} />
         ))}
         {commands.length > 0 && <MenuButton commands={commands} variant="quiet" />}

@@ -36,6 +36,23 @@ test.each([
   expect(buttons.map((button) => button.getAttribute('aria-label') ?? button.textContent)).toEqual(names);
 });
 
+test('a tool never takes over the button of a help that goes away', () => {
+  vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(1200);
+  function Task(): ReactNode {
+    const [hasHelp, setHasHelp] = useState(true);
+    const help = hasHelp ? { ...HINT, run: () => setHasHelp(false) } : undefined;
+    return (
+      <Viewer headline="Headline" textKey="" textRoom="task" {...SLIDE} help={help}>
+        <p>Goal</p>
+      </Viewer>
+    );
+  }
+  renderView(<Task />);
+  const help = screen.getByRole('button', { name: 'Hint' });
+  fireEvent.click(help);
+  expect(help).not.toBeInTheDocument();
+});
+
 describe('the simple bar', () => {
   test('leaves the focus on Undo when the text changes', () => {
     vi.spyOn(document, 'hasFocus').mockReturnValue(true);
