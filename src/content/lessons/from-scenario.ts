@@ -134,6 +134,7 @@ export function lessonFromScenario(
     instructorNotes,
     runs: { scenario: { text } },
     ...(story.some(({ mainView }) => mainView) && { tellsTurningPoints: true }),
+    ...(metadata.isUsersOwn && { isUsersOwn: true }),
     steps: withIntroduction(steps, introductionOf(goal, text, metadata.isUsersOwn), skippedSteps),
     quizItemIds: [],
   };

@@ -68,6 +68,8 @@ export interface Lesson {
   readonly storyFile?: string;
   /** Set if the slides are a run's turning points, with any that its author has added. */
   readonly tellsTurningPoints?: true;
+  /** Set for a user's own story. */
+  readonly isUsersOwn?: true;
   /** Set while the lesson is presented as a part of a lesson plan. `part` counts from 1. */
   readonly planPosition?: { readonly part: number; readonly total: number };
 }

@@ -33,6 +33,12 @@ test('a headline from a later sentence is not repeated', () =>
     caption: 'S5 has lost term 2.',
   }));
 
+test('a headline from a later sentence leaves a user’s note in its order', () => {
+  const note = 'S5 loses term 2. S5 then wins term 3.';
+  const lesson = { ...lessonWith(note, 'A story'), isUsersOwn: true } as const;
+  expect(readerTextOf(lesson, slidesOf(lesson)[0]!)).toEqual({ headline: 'S5 then wins term 3', caption: note });
+});
+
 test('no slide of a built-in story repeats its headline', { tags: ['slow'] }, async () => {
   const repeats: string[] = [];
   for (const { name, text } of [...SCENARIO_LIBRARY, ...REAL_BUGS]) {
