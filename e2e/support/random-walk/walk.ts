@@ -39,6 +39,8 @@ const LONG_WAIT_TICKS_MS = Array.from({ length: 10 }, () => 500);
 /** A page that is blank or has no focus gets this many more rounds of ticks to recover, and at least this long. */
 const RECOVERY_ROUNDS = 10;
 const RECOVERY_MS = 15_000;
+/** The browser sometimes never reports the end of a download. */
+const MAX_DOWNLOAD_MS = 15_000;
 
 const CRASH_TEXT = /stopped because of an unexpected error/;
 const JUNK = /.{0,40}(\b(undefined|null|NaN|Infinity)\b|\[object \w+\]|\$\{).{0,40}/;
@@ -206,7 +208,9 @@ export class RandomWalk {
     for (const milliseconds of [0, ...ticks]) {
       let countBefore = this.downloadCount;
       await this.advance(milliseconds);
+      const deadline = Date.now() + MAX_DOWNLOAD_MS;
       while (this.downloads.size > 0 || this.downloadCount !== countBefore) {
+        if (Date.now() > deadline) this.downloads.clear();
         countBefore = this.downloadCount;
         await this.advance(0);
       }
