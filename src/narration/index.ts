@@ -1,6 +1,6 @@
 /** The entry point of the narration: text for events, states and rules, and accessible names. */
 export { isJoint, votersAmong } from '#raft/core/configuration.ts';
-export { pluralize, formatList, plural, serverNames } from '#sim/util/english.ts';
+export { MAX_NAMED_SERVERS, pluralize, formatList, plural, serverNames } from '#sim/util/english.ts';
 export { editDistance } from '#sim/util/spelling.ts';
 export { COMMAND_HELP } from '#sim/commands/help.ts';
 export { OPTION_HELP, PRESET_HELP, SETTING_HELP } from '#sim/settings/help.ts';

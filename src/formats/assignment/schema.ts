@@ -4,6 +4,7 @@
  */
 import * as v from 'valibot';
 import { MAX_FIRST_INDEX, MAX_TYPED_TERM } from '#sim/starting-logs/parser/limits.ts';
+import { MAX_FORM_SERVERS } from '../cluster-sizes.ts';
 import { STORY_LIMITS } from '../scenario/file/limits.ts';
 import { versionSchema } from '../scenario/file/schema.ts';
 import {
@@ -18,7 +19,6 @@ import {
 import { ASSIGNMENT_LIMITS } from './limits.ts';
 import { MAX_PUZZLE_ENTRIES } from './puzzle.ts';
 
-const MAX_SERVERS = 9;
 const MAX_LOG_TEXT_LENGTH = 500;
 
 export const headerFields = {
@@ -37,11 +37,14 @@ export const puzzleFileSchema = objectSchema('A log puzzle', {
   ...headerFields,
   assignment: v.literal('puzzle'),
   firstIndex: v.optional(integerSchema('“firstIndex”', 1, MAX_FIRST_INDEX), 1),
-  servers: v.pipe(listSchema('“servers”', serverLogSchema, MAX_SERVERS), v.nonEmpty('“servers” must not be empty.')),
+  servers: v.pipe(
+    listSchema('“servers”', serverLogSchema, MAX_FORM_SERVERS),
+    v.nonEmpty('“servers” must not be empty.'),
+  ),
   // The answer key: the servers that can win an election, and the last entry that no future leader can overwrite.
   key: v.optional(
     objectSchema('The key', {
-      winners: listSchema('“winners”', serverSchema('A winner'), MAX_SERVERS),
+      winners: listSchema('“winners”', serverSchema('A winner'), MAX_FORM_SERVERS),
       lastSafeIndex: integerSchema('“lastSafeIndex”', 0, MAX_FIRST_INDEX + MAX_PUZZLE_ENTRIES),
     }),
   ),

@@ -13,7 +13,8 @@ import { commandConsequence } from '../events/command-consequences.ts';
 import { reconnectionsText } from '../events/reconnections.ts';
 import type { EventHeading } from './event-heading.ts';
 
-const MAX_NAMED_SERVERS = 3;
+/** A heading has less room for names than a sentence. */
+export const MAX_HEADING_SERVERS = 3;
 
 /** Returns null for a command that is rejected or is about one message, whose sentence in the Events list serves. */
 export function commandHeading(
@@ -82,7 +83,7 @@ function restartReason({ term, vote, entries }: LostState, erased = 'none'): str
 }
 
 const namesOf = (servers: readonly number[]): string =>
-  servers.length > MAX_NAMED_SERVERS ? `${servers.length} servers` : serverNames(servers.toSorted((a, b) => a - b));
+  servers.length > MAX_HEADING_SERVERS ? `${servers.length} servers` : serverNames(servers.toSorted((a, b) => a - b));
 
 function partitionHeading(sides: readonly (readonly number[])[], regrouping: Regrouping): EventHeading {
   const reconnections = reconnectionsText(regrouping);

@@ -6,6 +6,7 @@ import { plural, pluralize, serverNames } from '#sim/util/english.ts';
 import { type ClusterView, configurationKnownTo } from '../state/cluster-view.ts';
 import type { StateHeadline } from '../state/headline.ts';
 import { commitUnknownToLeaderText } from '../state/replication-headline.ts';
+import { MAX_HEADING_SERVERS } from './command-heading.ts';
 import { type EventHeading, eventHeading } from './event-heading.ts';
 
 export interface Heading extends EventHeading {
@@ -14,8 +15,6 @@ export interface Heading extends EventHeading {
 }
 
 export type HeadingView = Omit<ClusterView, 'branch'> & { readonly headline: StateHeadline; readonly news: News };
-
-const MAX_NAMED_SERVERS = 3;
 
 /** `shown` is the event that the heading is about. Without one, it is about a split vote or the cluster's state. */
 export function headingOf(view: HeadingView, shown: EventNews | null): Heading {
@@ -49,7 +48,7 @@ function wordingOf(news: EventNews, basis: News['basis']): EventHeading {
 /** It doesn't say that nobody can win, because a server that is down may restart and vote. */
 function splitVoteHeading(view: HeadingView, { term, candidates, needed }: SplitVote): EventHeading {
   const ids = candidates.map(({ server }) => server);
-  const names = ids.length > MAX_NAMED_SERVERS ? `${ids.length} candidates` : serverNames(ids);
+  const names = ids.length > MAX_HEADING_SERVERS ? `${ids.length} candidates` : serverNames(ids);
   const { votes } = candidates[0]!;
   const neither = ids.length === 2 ? 'Neither' : 'None';
   const count =

@@ -3,7 +3,7 @@
  *
  * In a quorum count, `agreedCount` is the number of voters that count so far, and `needed` is the size of a majority.
  */
-import { plural, pluralize } from '#sim/util/english.ts';
+import { MAX_NAMED_SERVERS, plural, pluralize } from '#sim/util/english.ts';
 import type { Index, ServerId, Term } from '#raft/core/types.ts';
 import type { QuorumStatus } from '#sim/analysis/quorum-status.ts';
 import type { EntryReplication } from '#sim/analysis/commit-progress.ts';
@@ -17,9 +17,6 @@ import {
   jointCountsText,
   missingMajoritiesText,
 } from './joint-consensus-text.ts';
-
-/** Longer lists of servers are replaced by their count. */
-const MAX_NAMED_SERVERS = 4;
 
 const servers = (ids: readonly ServerId[]): RichText => joinList(ids.map(serverRef), 'and');
 const namesOrCount = (ids: readonly ServerId[]): RichText =>

@@ -36,6 +36,9 @@ export function serversText(ids: readonly number[]): string {
 /** A set of servers in little space: "{S1–3}". */
 export const shortServerSet = (ids: readonly number[]): string => `{${serversText(ids)}}`;
 
+/** A sentence replaces a longer list of servers with a count. */
+export const MAX_NAMED_SERVERS = 4;
+
 /** Larger sets are written as ranges. */
 const MAX_LISTED_SERVERS = 9;
 

@@ -1,6 +1,7 @@
 /** The text of the store: its notices and the label of the undo button. */
 export const storeText = {
-  clusterSizeOutOfRange: (size: number) => `${size} is not a valid cluster size. Choose 1 to 9 servers.`,
+  clusterSizeOutOfRange: (size: number, max: number) =>
+    `${size} is not a valid cluster size. Choose 1 to ${max} servers.`,
   seedOutOfRange: (seed: number) => `${seed} is not a valid seed. Choose a whole number from 0 to 4294967295.`,
   clusterSizeStartsNewRun:
     'Changing the cluster size starts a new run, because it is unsafe to change the configuration without going through the log.',

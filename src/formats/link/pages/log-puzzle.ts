@@ -5,6 +5,7 @@
  */
 import { MAX_FIRST_INDEX, MAX_TYPED_TERM } from '#sim/starting-logs/parser/limits.ts';
 import { isInteger } from '#sim/util/validation.ts';
+import { MAX_FORM_SERVERS } from '../../cluster-sizes.ts';
 import { linkMessages } from '../messages.ts';
 import { isList } from '../payload/values.ts';
 import { writePageLink } from '../page-paths.ts';
@@ -14,7 +15,6 @@ import { packValue, unpackValue } from './packed-value.ts';
 
 export const LOG_PUZZLE_PARAMETERS: readonly string[] = ['logs', 'text', 'terms', 'down', 'first'];
 
-const MAX_SERVERS = 9;
 /** Far more characters than a log that the page accepts. A link omits the rest of a longer text. */
 const MAX_TEXT_LENGTH = 500;
 const EMPTY_LOG = 'empty';
@@ -69,12 +69,14 @@ async function readLogTexts(params: LinkParameters): Promise<readonly string[] |
   const logs = params.get('logs') ?? '';
   const texts = logs.split(',').map((log) => (log.toLowerCase() === EMPTY_LOG ? '' : log.replaceAll('.', ' ')));
   if (logs !== '' && areValidTexts(texts) && texts.every((text) => /^[\d ]*$/.test(text))) return texts;
-  return { problem: linkMessages.badValue('logs', linkMessages.logPuzzleFormats.logs(MAX_SERVERS), shorten(logs)) };
+  return {
+    problem: linkMessages.badValue('logs', linkMessages.logPuzzleFormats.logs(MAX_FORM_SERVERS), shorten(logs)),
+  };
 }
 
 const areValidTexts = (value: unknown): value is readonly string[] =>
   isList(value) &&
-  isInteger(value.length, 1, MAX_SERVERS) &&
+  isInteger(value.length, 1, MAX_FORM_SERVERS) &&
   value.every((text) => typeof text === 'string' && text.length <= MAX_TEXT_LENGTH);
 
 /** `pattern` captures a server id and an optional number. Returns the numbers by id, or null if an item is invalid. */

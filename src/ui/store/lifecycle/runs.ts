@@ -1,4 +1,5 @@
 /** Opens new runs, and returns to the previous run on undo. */
+import { MAX_FORM_SERVERS } from '#formats/cluster-sizes.ts';
 import { versionNotice } from '#formats/scenario/file/version.ts';
 import { toRunSettings } from '#sim/settings/settings.ts';
 import { type Run, SIMULATOR_VERSION } from '#sim/state/types.ts';
@@ -47,8 +48,6 @@ interface OpenOptions {
   readonly resumed?: { readonly id: number; readonly openedRun: StoredRun | null };
 }
 
-/** The sizes that the UI offers. A link can specify up to 51 servers. */
-const CLUSTER_SIZE_LIMITS = { min: 1, max: 9 };
 const MAX_SEED = 0xffff_ffff;
 
 type State = ViewState & RunState & LifecycleState & { readonly isWelcomeOpen: boolean };
@@ -296,8 +295,8 @@ const VIEW_OF_NEW_RUN = {
 } as const satisfies Partial<State>;
 
 function validateNewRun(seed: number, servers: number, currentSize: number): string {
-  if (!isIntegerInRange(servers, CLUSTER_SIZE_LIMITS.min, CLUSTER_SIZE_LIMITS.max) && servers !== currentSize)
-    return storeText.clusterSizeOutOfRange(servers);
+  if (!isIntegerInRange(servers, 1, MAX_FORM_SERVERS) && servers !== currentSize)
+    return storeText.clusterSizeOutOfRange(servers, MAX_FORM_SERVERS);
   return isIntegerInRange(seed, 0, MAX_SEED) ? '' : storeText.seedOutOfRange(seed);
 }
 

@@ -1,4 +1,5 @@
 /** Applies the changes of the Steps list's first row. This loads on demand, because it parses logs. */
+import { MAX_FORM_SERVERS } from '#formats/cluster-sizes.ts';
 import { sortDisabledRules } from '#raft/disabled-rules/index.ts';
 import { OPTIONS, toRunOptions } from '#sim/settings/options.ts';
 import { DEFAULT_READ_MODE } from '#sim/settings/read-modes.ts';
@@ -15,7 +16,6 @@ export const ONLY_STEPS_KEPT =
 export const LIVE_CAPTIONS_REMOVED = 'The captions of the live part were removed with it. Undo brings them back.';
 const TERM_FORGOTTEN =
   'With this rule off, a server doesn’t read its term from disk, so the starting term has no effect.';
-const MAX_SERVERS = 9;
 const MAX_ENTRIES = 40;
 
 /** `notes` says how the logs were read, where they could mean something else. */
@@ -68,8 +68,8 @@ function parseTypedLogs(text: string): ParseResult<{ logs: readonly (readonly nu
   if (!parsed.ok) return parsed;
   const { rows, firstServer, firstIndex, notes, ambiguity } = parsed.table;
   const texts = [...Array.from({ length: firstServer - 1 }, () => ''), ...rows];
-  if (texts.length > MAX_SERVERS)
-    return { ok: false, problem: `These are logs for ${texts.length} servers. The limit is ${MAX_SERVERS}.` };
+  if (texts.length > MAX_FORM_SERVERS)
+    return { ok: false, problem: `These are logs for ${texts.length} servers. The limit is ${MAX_FORM_SERVERS}.` };
   if (ambiguity !== null)
     return {
       ok: false,

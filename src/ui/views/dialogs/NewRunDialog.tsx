@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { FORM_CLUSTER_SIZES } from '#formats/cluster-sizes.ts';
 import { markInitialFocus } from '#ui/kit/focus/initial-focus.ts';
 import { Button, Dialog, ToggleGroup } from '#ui/kit/controls/index.ts';
 import { actions, selectShowsSteps, useStore } from '#ui/store/index.ts';
@@ -7,10 +8,7 @@ import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
 
 const MAX_SEED = 0xffff_ffff;
-const CLUSTER_SIZE_CHOICES = ['1', '2', '3', '4', '5', '6', '7', '8', '9'].map((size) => ({
-  value: size,
-  label: size,
-}));
+const CLUSTER_SIZE_CHOICES = FORM_CLUSTER_SIZES.map((size) => ({ value: size, label: size }));
 
 /** Starts a new run with the chosen cluster size and random seed. */
 export function NewRunDialog({ onClose }: { readonly onClose: () => void }) {

@@ -20,9 +20,9 @@ import {
   createPuzzleForm,
   resizeForm,
   toLogPuzzle,
-  CLUSTER_SIZES,
 } from './draft.ts';
 import { type PastedLogs, pasteLogs } from './paste.ts';
+import { FORM_CLUSTER_SIZES } from '#formats/cluster-sizes.ts';
 import type { PuzzleAnswers } from '#formats/assignment/types.ts';
 import { EntryLegend } from './EntryLegend.tsx';
 import { PasteNotice } from './PasteNotice.tsx';
@@ -38,12 +38,7 @@ const MIN_COLUMNS = 6;
 
 const LEVELS = Object.keys(logEditorText.levels) as PuzzleLevel[];
 const EXAMPLES = Object.keys(exampleDrafts) as (keyof typeof exampleDrafts)[];
-const SIZE_CHOICES = Array.from({ length: CLUSTER_SIZES.max - CLUSTER_SIZES.min + 1 }, (_, i) =>
-  String(CLUSTER_SIZES.min + i),
-).map((size) => ({
-  value: size,
-  label: size,
-}));
+const SIZE_CHOICES = FORM_CLUSTER_SIZES.map((size) => ({ value: size, label: size }));
 
 /**
  * The page on which the user generates or types logs, such as those of an exam question, solves them or sees their

@@ -39,9 +39,6 @@ export interface DraftRow {
 /** One row for each server, starting with S1. */
 export type LogsDraft = readonly DraftRow[];
 
-/** The same limits as for a new run. */
-export const CLUSTER_SIZES = { min: 1, max: 9 };
-
 export const createDraftRow = (text: string): DraftRow => ({
   text,
   isUneditedExample: false,

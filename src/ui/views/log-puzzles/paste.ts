@@ -1,7 +1,8 @@
 /** Applies a pasted table of logs to the log editor's form, which has one row for each server. */
 import { formatLog, type ParsedLogTable, parseLogs, parseLogTable } from '#narration/log-text.ts';
 import { MAX_PUZZLE_ENTRIES } from '#formats/assignment/puzzle.ts';
-import { type LogEditorForm, resizeForm, CLUSTER_SIZES } from './draft.ts';
+import { MAX_FORM_SERVERS } from '#formats/cluster-sizes.ts';
+import { type LogEditorForm, resizeForm } from './draft.ts';
 import { logEditorText } from './text.ts';
 
 export interface PastedLogs {
@@ -65,7 +66,7 @@ const rejected = (form: LogEditorForm, problem: string): PastedLogs => ({
 function applyTable(form: LogEditorForm, table: ParsedLogTable): PastedLogs {
   const { rows, firstServer, notes } = table;
   const lastServer = firstServer + rows.length - 1;
-  if (lastServer > CLUSTER_SIZES.max) return rejected(form, logEditorText.tooManyRows(lastServer, CLUSTER_SIZES.max));
+  if (lastServer > MAX_FORM_SERVERS) return rejected(form, logEditorText.tooManyRows(lastServer, MAX_FORM_SERVERS));
   const firstIndex = table.firstIndex ?? (firstServer === 1 && rows.length > 1 ? 1 : form.firstIndex);
   const { draft, removedRows } = resizeForm(form, Math.max(form.draft.length, lastServer));
   const pastedRows = draft.map((row, i) => {

@@ -1,6 +1,6 @@
 /** The words for a cluster's problems, which the timeline and the diagnosis share. */
 import { getOrCreate } from '#linearizability/collections.ts';
-import { formatList, plural, pluralize } from '#sim/util/english.ts';
+import { formatList, MAX_NAMED_SERVERS, plural, pluralize } from '#sim/util/english.ts';
 import type { ConnectionError, ObservedEvent, ObservedRun, RejectionReason, ServerKey } from '../observation.ts';
 
 /** Returns the name to display for a server. */
@@ -56,8 +56,6 @@ export function formatTally({ isPreVote, granted, rejected, needed }: EventOf<'t
 }
 
 export const formatTimes = (count: number): string => ['once', 'twice'][count - 1] ?? `${count} times`;
-
-const MAX_NAMED_SERVERS = 4;
 
 /** "a and b", or "a, b, c and 5 more servers" */
 export function nameServers(servers: readonly ServerKey[], label: ServerNamer): string {

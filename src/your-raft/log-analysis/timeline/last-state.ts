@@ -17,7 +17,8 @@ interface ServerState extends Pick<Observation, 'term' | 'role' | 'commitIndex' 
   readonly isDown: boolean;
 }
 
-const MAX_NAMED_SERVERS = 5;
+/** The last state names every server of a usual cluster. */
+const MAX_SUBJECT_SERVERS = 5;
 
 /** Names the servers, followed by a singular or plural verb: "S1 is down", "S1 and S2 are down". */
 type SubjectWriter = (states: readonly ServerState[], singular: string, pluralForm: string) => string;
@@ -29,7 +30,7 @@ export function describeLastState(run: OrderedRun): string | null {
   const label = createServerLabeler(run.servers);
   const subjectAndVerb: SubjectWriter = (namedStates, singular, pluralForm) => {
     const names = namedStates.map(({ server }) => label(server));
-    const text = names.length > MAX_NAMED_SERVERS ? `${names.length} servers` : formatList(names, 'and');
+    const text = names.length > MAX_SUBJECT_SERVERS ? `${names.length} servers` : formatList(names, 'and');
     return `${text} ${plural(names.length, singular, pluralForm)}`;
   };
   const runningByTermDescending = states.filter(({ isDown }) => !isDown).toSorted((a, b) => b.term! - a.term!);

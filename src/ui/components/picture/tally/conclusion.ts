@@ -2,7 +2,7 @@
  * States what follows from a quorum tally, the table of which servers have agreed to each decision: an election, a
  * commit or a heartbeat round. A decision has one cell per server, and one row per majority that it needs.
  */
-import { formatList, isJoint, plural, serverNames, votersAmong } from '#narration/index.ts';
+import { formatList, isJoint, MAX_NAMED_SERVERS, plural, serverNames, votersAmong } from '#narration/index.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import type {
   AcknowledgmentTally,
@@ -24,9 +24,6 @@ export interface Conclusion {
   /** The servers that are in both of two majorities. */
   readonly sharedServers?: readonly ServerId[];
 }
-
-/** A longer list of servers is replaced by a count. */
-const MAX_NAMED_SERVERS = 4;
 
 /** Returns null if there is nothing to add to the rows. */
 export function conclusionOf(scene: Scene, rows: readonly TallyRow[]): Conclusion | null {

@@ -1,4 +1,5 @@
 import { type ReactNode, useId, useState } from 'react';
+import { FORM_CLUSTER_SIZES } from '#formats/cluster-sizes.ts';
 import type { Run } from '#sim/index.ts';
 import { Button, ToggleGroup } from '#ui/kit/controls/index.ts';
 import { asTyped } from '#ui/kit/jsx/shown-text.ts';
@@ -11,7 +12,7 @@ import { startText } from './text.ts';
 
 const MAX_TERM = 12;
 const COMMON_SIZES = ['3', '5'];
-const OTHER_SIZES = ['1', '2', '4', '6', '7', '8', '9'];
+const OTHER_SIZES = FORM_CLUSTER_SIZES.filter((size) => !COMMON_SIZES.includes(size));
 
 /** Changes what the cluster is like before the first step. The steps are then played again. */
 export function StartForm({ run }: { readonly run: Run }): ReactNode {
