@@ -5,8 +5,9 @@ import { serverOrderOf, type Story } from '../story/types.ts';
 import { framesOf } from './film/frames.ts';
 import type { SlidePage } from './slide-page.ts';
 import { drawStill } from './still/draw.ts';
-import { HEADER_HEIGHT, LEGEND_LINE_HEIGHT, MIN_PITCH, WIDE_WIDTH } from './still/heights.ts';
+import { HEADER_HEIGHT, LEGEND_LINE_HEIGHT, MIN_PITCH } from './still/heights.ts';
 import { layOutStills, type StillLayout } from './still/layout.ts';
+import { WIDE_WIDTH } from './still/room.ts';
 
 /** With fewer servers on a page, there would be little to compare. */
 const MIN_SERVERS_PER_PAGE = 3;

@@ -1,7 +1,7 @@
 /** Divides a still's height among its rows and its legend. */
 import { TWO_LINE_HEIGHT } from './entry.ts';
-import type { StillRoom } from './layout.ts';
 import { NOTE_LINE_HEIGHT } from './notes.ts';
+import { isPanel, type LayoutRoom } from './room.ts';
 
 export interface RowHeights {
   readonly pitch: number;
@@ -15,8 +15,6 @@ export interface HeightChoices {
   readonly below: RowHeights | null;
 }
 
-/** A still of this width has its legend on one line, and usually its notes beside the rows. */
-export const WIDE_WIDTH = 500;
 export const HEADER_HEIGHT = 20;
 export const MIN_PITCH = 19;
 export const LEGEND_LINE_HEIGHT = 19;
@@ -26,7 +24,6 @@ const MIN_PITCHES = { forLegend: 27, forNotesBelow: 37, forThreeLines: 51 };
 const MIN_ROW_GAP = 4;
 /** A phone's rows are no higher than this needs, which leaves more room for the text below the picture. */
 export const MAX_CELL_HEIGHTS = { wide: 58, narrow: 44, crowdedPhone: 34 };
-export const MAX_PHONE_HEIGHT = 350;
 const MAX_UNCROWDED_ROWS = 4;
 
 /** A panel's pitch is provisional, until its notes are placed. */
@@ -36,15 +33,14 @@ const PANEL_HEIGHTS: RowHeights = { pitch: 52, legendHeight: 0, cellHeight: PANE
 export const isHighRow = (pitch: number): boolean => pitch >= MIN_PITCHES.forThreeLines;
 
 export function divideHeight(
-  { width, height, awaits, keptScale }: StillRoom,
+  { kind, height, awaits, keptScale }: LayoutRoom,
   rowCount: number,
   footerHeight: number,
   hidesLegend: boolean,
   hasLinesAtRows: boolean,
 ): HeightChoices {
-  if (height === undefined) return { beside: PANEL_HEIGHTS, below: PANEL_HEIGHTS };
-  const isWide = width >= WIDE_WIDTH;
-  const isPhone = !isWide && height <= MAX_PHONE_HEIGHT;
+  if (isPanel(kind)) return { beside: PANEL_HEIGHTS, below: PANEL_HEIGHTS };
+  const [isWide, isPhone] = [kind === 'wide', kind === 'phone'];
   const pitchWith = (legendLineCount: number): number =>
     Math.max(MIN_PITCH, (height - HEADER_HEIGHT - footerHeight - legendLineCount * LEGEND_LINE_HEIGHT) / rowCount);
   // A partition's line, or the ring around an entry, runs just below the notes.

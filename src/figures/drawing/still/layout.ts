@@ -1,5 +1,5 @@
 /** Lays out stills together, so that each server has the same row in all of them, and each index the same column. */
-import type { ServerId, Term } from '#raft/core/ids.ts';
+import type { ServerId } from '#raft/core/ids.ts';
 import type { Still } from '../../still/types.ts';
 import { type Coloring, coloringOf } from '../glyphs.ts';
 import { stack } from '../shapes.ts';
@@ -12,40 +12,12 @@ import {
   MIN_PITCH,
   PANEL_CELL_HEIGHT,
   type RowHeights,
-  WIDE_WIDTH,
 } from './heights.ts';
 import { hasHiddenCommand, type LogColumn } from './log-columns.ts';
 import { placeNotes } from './note-placement.ts';
 import { NOTE_LINE_HEIGHT } from './notes.ts';
+import { isNarrow, isPanel, layoutKindOf, type LayoutRoom, type StillRoom, type StillScale } from './room.ts';
 import { divideWidth, type Widths } from './widths.ts';
-
-export interface StillRoom {
-  readonly width: number;
-  /** Without a height, the rows are as high as their notes need, and there is no legend. */
-  readonly height?: number;
-  /** The terms that reserve a color. */
-  readonly colorTerms: readonly Term[];
-  /** Set if later stills are unknown. The layout then has a few columns at least and, if it is wide, room for arcs and notes. */
-  readonly isOpenEnded?: boolean;
-  /** Adds an empty column for the next entry. A question also keeps room for a field that its answer may add. */
-  readonly awaits?: 'entry' | 'answer' | undefined;
-  /** The scale of a story, or of the question that this answers. It is kept unless the logs would no longer fit. */
-  readonly keptScale?: StillScale;
-  /** Keeps room for arcs, if that costs no text. */
-  readonly keepsLane?: boolean;
-  /** Keeps room for arcs and for this many lines of remarks, so that the rows stay in place when messages appear. */
-  readonly reservedLineCount?: number;
-  /** From top to bottom. The default is the order of the stills' rows. */
-  readonly order?: readonly ServerId[];
-}
-
-export interface StillScale {
-  readonly cellHeight: number;
-  /** The distance from one column to the next, unless a column's texts need more. */
-  readonly columnPitch: number;
-  /** Those of the last still that was laid out. */
-  readonly lastColumns: readonly LogColumn[];
-}
 
 interface Extent {
   readonly left: number;
@@ -99,11 +71,12 @@ export const offsetInRow = ({ keptOffset, notes, pitch, cellHeight }: StillLayou
 export const rowY = (layout: StillLayout, id: ServerId): number =>
   HEADER_HEIGHT + layout.order.indexOf(id) * layout.pitch + offsetInRow(layout);
 
-const keepsRowsInPlace = (room: StillRoom): boolean => room.awaits === 'entry' || Boolean(room.reservedLineCount);
+const keepsRowsInPlace = (room: LayoutRoom): boolean => room.awaits === 'entry' || Boolean(room.reservedLineCount);
 
-export function layOutStills(stills: readonly Still[], room: StillRoom): StillLayout {
+export function layOutStills(stills: readonly Still[], given: StillRoom): StillLayout {
+  const room = { ...given, kind: layoutKindOf(given), height: given.height ?? Infinity };
   const usual = withFooter(stills, room, true);
-  if (!usual.notes.isBelowRow || room.height === undefined || keepsRowsInPlace(room)) return usual;
+  if (!usual.notes.isBelowRow || isPanel(room.kind) || keepsRowsInPlace(room)) return usual;
   // Equal notes share a line of the footer, which may take less height than a line below each row.
   const other = withFooter(stills, room, false);
   const wantedHeight = room.keptScale?.cellHeight ?? TWO_LINE_HEIGHT;
@@ -112,15 +85,12 @@ export function layOutStills(stills: readonly Still[], room: StillRoom): StillLa
   return isWorthIt && isHigher ? other : usual;
 }
 
-function withFooter(stills: readonly Still[], room: StillRoom, allowsNotesBelow: boolean): StillLayout {
+function withFooter(stills: readonly Still[], room: LayoutRoom, allowsNotesBelow: boolean): StillLayout {
   // Notes that don't fit go to the footer, which leaves less room for the rows, and so perhaps for other notes.
   let layout = arrange(stills, room, 0, allowsNotesBelow);
   for (;;) {
     const { laneWidth, order, footerHeight } = layout;
-    const footerRoom = {
-      width: room.width,
-      height: (room.height ?? Infinity) - HEADER_HEIGHT - order.length * MIN_PITCH,
-    };
+    const footerRoom = { width: room.width, height: room.height - HEADER_HEIGHT - order.length * MIN_PITCH };
     const heights = stills.map(
       (still) =>
         stack(
@@ -139,7 +109,7 @@ function withFooter(stills: readonly Still[], room: StillRoom, allowsNotesBelow:
 
 function arrange(
   stills: readonly Still[],
-  room: StillRoom,
+  room: LayoutRoom,
   footerHeight: number,
   allowsNotesBelow: boolean,
 ): StillLayout {
@@ -163,15 +133,15 @@ function arrange(
     ...widths,
     notes: { ...widths.notes, areInFooter },
   };
-  return room.height === undefined ? withRowsAsHighAsNotes(layout, stills) : layout;
+  return isPanel(room.kind) ? withRowsAsHighAsNotes(layout, stills) : layout;
 }
 
 /** Lower entries have smaller servers beside them, which may leave a narrow still room for all of its commands. */
-function widthsWithCommands(stills: readonly Still[], room: StillRoom, choices: HeightChoices): Widths {
+function widthsWithCommands(stills: readonly Still[], room: LayoutRoom, choices: HeightChoices): Widths {
   const usual = divideWidth(stills, room, choices);
   const hidesCommand = ({ columnsOf }: Widths): boolean =>
     stills.some((still) => hasHiddenCommand(still, columnsOf(still)));
-  const mayLower = room.width < WIDE_WIDTH && !room.keptScale && !keepsRowsInPlace(room);
+  const mayLower = isNarrow(room.kind) && !room.keptScale && !keepsRowsInPlace(room);
   if (!mayLower || usual.cellHeight <= PANEL_CELL_HEIGHT || !hidesCommand(usual)) return usual;
   const lower = (heights: RowHeights): RowHeights => ({
     ...heights,

@@ -3,10 +3,10 @@ import type { Still } from '../../still/types.ts';
 import { TWO_LINE_HEIGHT } from './entry.ts';
 import { REMARK_HEIGHT } from './footer.ts';
 import { HEADER_HEIGHT, LEGEND_LINE_HEIGHT, MAX_CELL_HEIGHTS } from './heights.ts';
-import type { StillRoom, StillScale } from './layout.ts';
 import { COLUMN_GAP } from './log-columns.ts';
 import { GAP, measureTable, widthOfNotes, widthWithGaps } from './measurements.ts';
 import { NOTE_LINE_HEIGHT } from './notes.ts';
+import type { StillRoom, StillScale } from './room.ts';
 import { COLUMN_PITCHES, logsWidthWith, MIN_COLUMN_COUNT, NOTE_WIDTHS, usedLaneWidth } from './widths.ts';
 
 /** From the usual pitch to the least one that has room for a command such as x=1. */

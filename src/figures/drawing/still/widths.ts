@@ -4,8 +4,8 @@ import { withoutStatusWord } from '../../still/notes.ts';
 import type { Still } from '../../still/types.ts';
 import { TWO_LINE_HEIGHT } from './entry.ts';
 import { measureFields } from './fields.ts';
-import { type HeightChoices, isHighRow, PANEL_CELL_HEIGHT, WIDE_WIDTH } from './heights.ts';
-import type { StillLayout, StillRoom, StillScale } from './layout.ts';
+import { type HeightChoices, isHighRow, PANEL_CELL_HEIGHT } from './heights.ts';
+import type { StillLayout } from './layout.ts';
 import {
   COLUMN_GAP,
   fitColumns,
@@ -15,6 +15,7 @@ import {
   widthOfColumns,
 } from './log-columns.ts';
 import { GAP, measureTable, type TableMeasurements, widthOfNotes, widthWithGaps } from './measurements.ts';
+import { isNarrow, isPanel, type LayoutRoom, type StillScale } from './room.ts';
 
 export type Widths = Omit<StillLayout, 'coloring' | 'terms' | 'width' | 'order' | 'footerHeight'>;
 
@@ -51,10 +52,11 @@ export function leastPanelWidths(stills: readonly Still[]): Record<'full' | 'cro
   return { full: Math.ceil(full), crowded: Math.ceil(full - table.logsWidth + widthWithoutHousekeeping(table)) };
 }
 
-const keepsRoom = ({ width, isOpenEnded = false }: StillRoom): boolean => width >= WIDE_WIDTH && isOpenEnded;
+/** Whether there is room for arcs and notes even while no still has any. */
+const keepsRoom = ({ kind, isOpenEnded = false }: LayoutRoom): boolean => kind === 'wide' && isOpenEnded;
 
-export function divideWidth(stills: readonly Still[], room: StillRoom, choices: HeightChoices): Widths {
-  const { width } = room;
+export function divideWidth(stills: readonly Still[], room: LayoutRoom, choices: HeightChoices): Widths {
+  const { kind, width } = room;
   const measuredFieldsOf = fieldSetsOf(stills);
   const widthOfFields = (still: Still): number => widthWithGaps(measuredFieldsOf(still).map(({ full }) => full));
   const fullest = stills.reduce((most, still) => (widthOfFields(still) > widthOfFields(most) ? still : most));
@@ -70,8 +72,7 @@ export function divideWidth(stills: readonly Still[], room: StillRoom, choices: 
     choices.beside.pitch,
   );
   const hasFieldsInNotes =
-    width < WIDE_WIDTH &&
-    fitFields(usual.fields, usualRoom, usual.logsWidth, usualKeptWidth).length < usual.fields.length;
+    isNarrow(kind) && fitFields(usual.fields, usualRoom, usual.logsWidth, usualKeptWidth).length < usual.fields.length;
   const isBelowRow = notesBeside === null && choices.below !== null && (hasFieldsInNotes || hasNotesForBelow(stills));
   const heights = isBelowRow ? choices.below! : choices.beside;
   const { pitch, cellHeight } = heights;
@@ -142,19 +143,18 @@ function keptPitchOf({ first, isFolded, widths }: MeasuredColumn, { columnPitch,
 }
 
 /** The width of an answer's logs at its question's scale, or 0 if they don't fit. `rest` is after the servers. */
-function keptLogsWidth(table: TableMeasurements, { width, keptScale }: StillRoom, rest: number): number {
+function keptLogsWidth(table: TableMeasurements, { kind, keptScale }: LayoutRoom, rest: number): number {
   if (!keptScale) return 0;
   const keptWidth = logsWidthWith(table, (column) => keptPitchOf(column, keptScale));
   // A narrow still has another place for its fields and notes.
-  const margin =
-    width < WIDE_WIDTH ? 0 : widthWithGaps([...table.fields.map(({ narrow }) => narrow), NOTE_WIDTHS.short]);
+  const margin = isNarrow(kind) ? 0 : widthWithGaps([...table.fields.map(({ narrow }) => narrow), NOTE_WIDTHS.short]);
   return keptWidth <= rest - margin + 0.01 ? keptWidth : 0;
 }
 
 /** The notes beside the rows get more than their least width only from what this leaves. */
-function wantedLogsWidth(table: TableMeasurements, room: StillRoom, rest: number, { below }: HeightChoices): number {
-  if (room.height === undefined) return widthWithoutHousekeeping(table);
-  if (room.width >= WIDE_WIDTH) return Math.max(table.logsWidth, rest - MARGIN_SHARE * room.width);
+function wantedLogsWidth(table: TableMeasurements, room: LayoutRoom, rest: number, { below }: HeightChoices): number {
+  if (isPanel(room.kind)) return widthWithoutHousekeeping(table);
+  if (room.kind === 'wide') return Math.max(table.logsWidth, rest - MARGIN_SHARE * room.width);
   const { ample } = COLUMN_PITCHES;
   if (!below || below.cellHeight < TWO_LINE_HEIGHT) return table.logsWidth;
   // Empty cells are worth less than notes beside their rows.
@@ -168,18 +168,17 @@ function wantedLogsWidth(table: TableMeasurements, room: StillRoom, rest: number
 /** `most` is what the notes leave at their least width, and `spare` is what they leave at their preferred one. */
 function logsRoomOf(
   table: TableMeasurements,
-  { width, height, isOpenEnded, awaits, keptScale }: StillRoom,
+  { kind, width, isOpenEnded, awaits, keptScale }: LayoutRoom,
   { logsLeft, keptWidth, most, spare }: Record<'logsLeft' | 'keptWidth' | 'most' | 'spare', number>,
 ): LogsRoom {
   const count = table.columns.length;
-  const isWide = width >= WIDE_WIDTH && height !== undefined;
   const isQuestion = awaits === 'answer';
   const columnCount = Math.max(isOpenEnded || count === 0 ? MIN_COLUMN_COUNT : 0, count + Number(awaits !== undefined));
   // A long log also takes what the margin can spare.
   const longWidth = isQuestion
     ? Math.min(columnCount * COLUMN_PITCHES.ample, most - NOTE_WIDTHS.narrow, spare)
     : Math.min(columnCount * COLUMN_PITCHES.large, spare);
-  const share = isWide ? Math.max((1 - MARGIN_SHARE) * width - logsLeft, longWidth) : spare;
+  const share = kind === 'wide' ? Math.max((1 - MARGIN_SHARE) * width - logsLeft, longWidth) : spare;
   const preferred = Math.min(most, Math.max(1.2 * table.logsWidth, share));
   const sparesUpTo = (total: number, pitch: number): readonly number[] =>
     Array<number>(Math.max(0, total - count)).fill(pitch);
@@ -196,36 +195,37 @@ function logsRoomOf(
   // In a narrow answer, a field takes the place of the spare column.
   const pitchBesideField = Math.max(COLUMN_PITCHES.ample, (most - USUAL_FIELD_WIDTH) / count);
   const sparePitches = sparesUpTo(columnCount, COLUMN_PITCHES[awaits || count === 0 ? 'spare' : 'large']);
-  const maxPitch = COLUMN_PITCHES[height === undefined ? 'ample' : 'most'];
+  const maxPitch = COLUMN_PITCHES[isPanel(kind) ? 'ample' : 'most'];
   return {
     most,
     preferred,
-    maxPitch: isQuestion && !isWide && table.fields.length === 0 ? Math.min(maxPitch, pitchBesideField) : maxPitch,
+    maxPitch:
+      isQuestion && isNarrow(kind) && table.fields.length === 0 ? Math.min(maxPitch, pitchBesideField) : maxPitch,
     sparePitches: isQuestion
       ? sparePitches.with(0, Math.min(COLUMN_PITCHES.spare, ...table.columns.map(({ widths }) => widths.short)))
       : sparePitches,
   };
 }
 
-function laneWidthOf(stills: readonly Still[], room: StillRoom, tableWidth: number): number {
-  const { width, height, keepsLane, reservedLineCount } = room;
+function laneWidthOf(stills: readonly Still[], room: LayoutRoom, tableWidth: number): number {
+  const { kind, width, keepsLane, reservedLineCount } = room;
   const isUsed = stills.some(({ arcs, network }) => arcs.length + network.cuts.length > 0);
   const isReserved = keepsRoom(room) || reservedLineCount || (keepsLane && width - tableWidth >= LANE_WIDTHS.narrow);
   if (!isUsed && !isReserved) return 0;
-  return usedLaneWidth(stills, width >= WIDE_WIDTH && height !== undefined ? 'wide' : 'narrow');
+  return usedLaneWidth(stills, kind === 'wide' ? 'wide' : 'narrow');
 }
 
 /** Returns null unless the notes go beside the rows. `spareWidth` is what the table leaves if it has all of its texts. */
 function widthsOfNotesBeside(
   fullWidth: number,
   spareWidth: number,
-  room: StillRoom,
+  room: LayoutRoom,
   pitch: number,
 ): Record<'least' | 'preferred', number> | null {
   const { short, least, narrow, wide, preferred } = NOTE_WIDTHS;
   const upTo = (most: number): number => GAP + Math.min(most, Math.max(keepsRoom(room) ? least : 0, fullWidth));
   if (fullWidth === 0) return keepsRoom(room) ? { least: 0, preferred: upTo(least) } : null;
-  if (room.width < WIDE_WIDTH)
+  if (isNarrow(room.kind))
     return spareWidth < Math.min(least, fullWidth) ? null : { least: upTo(least), preferred: upTo(narrow) };
   return {
     least: upTo(Math.max(fullWidth < wide || isHighRow(pitch) ? short : narrow, Math.min(wide, spareWidth))),

@@ -1,13 +1,7 @@
 /** Lays out the stills of a story's slides together, so that rows and columns stay in place from one to the next. */
-import {
-  layoutOfStill,
-  layOutStills,
-  offsetInRow,
-  type StillLayout,
-  type StillRoom,
-  type StillScale,
-} from '#figures/drawing/still/layout.ts';
+import { layoutOfStill, layOutStills, offsetInRow, type StillLayout } from '#figures/drawing/still/layout.ts';
 import { placeNotes } from '#figures/drawing/still/note-placement.ts';
+import type { StillRoom, StillScale } from '#figures/drawing/still/room.ts';
 import { storyScale } from '#figures/drawing/still/story-scale.ts';
 import type { Note, Still } from '#figures/still/types.ts';
 import type { Index } from '#raft/core/ids.ts';
