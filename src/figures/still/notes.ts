@@ -151,15 +151,15 @@ export function statusNotes(
 ): readonly Note[] {
   const isNew = notes.some(({ topic }) => topic === 'status');
   return [
-    ...(state.status === 'up' || isNew ? [] : [note('state', state.status)]),
+    ...(state.status === 'up' || isNew ? [] : [{ ...note('state', state.status), isStatusWord: true }]),
     ...(nonVoterStatus ? [note('routine', nonVoterStatus === 'learner' ? 'learner' : 'not a member')] : []),
   ];
 }
 
-/** Below a row, “down” would be directly above the next server's name. The row's symbol says the same. */
-export const withoutStatusWord = <Row extends Pick<StillRow, 'state' | 'notes'>>(row: Row): Row => ({
+/** Below a row, “down” would be directly above the next server's name. */
+export const withoutStatusWord = <Row extends Pick<StillRow, 'notes'>>(row: Row): Row => ({
   ...row,
-  notes: row.notes.filter(({ texts }) => texts[0] !== row.state.status),
+  notes: row.notes.filter(({ isStatusWord }) => !isStatusWord),
 });
 
 /** Marks the last entry that a server has applied although it is not committed. */

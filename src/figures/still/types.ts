@@ -56,6 +56,8 @@ export interface Note {
   readonly entries?: readonly StillEntry[];
   /** An essential note that doesn't fit its row goes below the picture. Any other is left out. */
   readonly isEssential?: boolean;
+  /** Set for “down” and “paused”, which the row's symbol also shows. */
+  readonly isStatusWord?: boolean;
   /** The last event that the note is about, which decides its place among a row's notes. */
   readonly eventId?: EventId | undefined;
   /** The first and the last of the entries that a server gains or commits. */
