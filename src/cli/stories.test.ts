@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { assignmentId, readAssignment, writeAssignment, writeStudentAssignment } from '#formats/assignment/file.ts';
 import type { Assignment } from '#formats/assignment/types.ts';
-import { findLoss } from '#formats/scenario/notation/losses.ts';
+import { findLoss } from '#formats/scenario/notation/printing/losses.ts';
 import { scenarioOf } from '#formats/scenario/notation/testing/stories.ts';
 import { callCli, createTempFolder, scenarioText, type TempFolder } from './testing/session.ts';
 

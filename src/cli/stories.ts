@@ -7,7 +7,7 @@ import {
   findStoryBlocks,
   SAFE_BLOCK_NAME,
   type StoryBlock,
-} from '#formats/scenario/notation/markdown-stories.ts';
+} from '#formats/scenario/notation/source/markdown-stories.ts';
 import { isNotation } from '#formats/scenario/notation/detect.ts';
 import { parseNotation } from '#formats/scenario/notation/parser.ts';
 import { formatProblem, type InputProblems, parseReplayInput, type ReplayInput } from '#grading/replay/input.ts';

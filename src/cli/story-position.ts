@@ -1,6 +1,6 @@
 /** Puts blank lines before a story that is part of a larger file, so that its problems have that file's lines. */
 import { isNotation } from '#formats/scenario/notation/detect.ts';
-import { findCodeBlocks } from '#formats/scenario/notation/markdown.ts';
+import { findCodeBlocks } from '#formats/scenario/notation/source/markdown.ts';
 
 /** `line` counts from 1, and is at least 2. Only the lines of a code block count toward a story's limit of lines. */
 export const asCodeBlockAtLine = (story: string, line: number): string =>

@@ -1,5 +1,5 @@
 /** Infers a focus for a scenario's step that has none. The story decides the picture, and the step's text its details. */
-import { type SlideDetails, slideDetailsIn } from '#figures/story/caption-reader.ts';
+import { type SlideDetails, slideDetailsIn } from '#figures/story/emphasis/caption-reader.ts';
 import {
   type EntryPattern,
   type Focus,

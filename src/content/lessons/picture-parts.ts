@@ -1,5 +1,5 @@
 /** Divides a slide's picture into parts, for a screen that has room for only one, and picks the part to show first. */
-import { slideDetailsIn, type SlidePart } from '#figures/story/caption-reader.ts';
+import { slideDetailsIn, type SlidePart } from '#figures/story/emphasis/caption-reader.ts';
 import type { Focus, FocusView } from '#formats/focus.ts';
 import type { Slide } from './slides.ts';
 

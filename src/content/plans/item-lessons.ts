@@ -1,5 +1,5 @@
 /** Turns each kind of plan item into a lesson, so that all of them are presented in the same way. */
-import { withOneSetupNote } from '#figures/story/setup-note.ts';
+import { withOneSetupNote } from '#figures/story/slides/setup-note.ts';
 import { readLink } from '#formats/link/reader.ts';
 import { isTaskLink } from '#formats/link/task-link.ts';
 import { correctOptions, type MultipleChoiceQuestion } from '#formats/multiple-choice.ts';

@@ -97,7 +97,7 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/ui/store/deferred-slices.ts',
       'src/narration/state/run-title.ts',
       'src/ui/store/links/link-target.ts',
-      'src/figures/story/caption-reader.ts',
+      'src/figures/story/emphasis/caption-reader.ts',
       'src/content/lessons/sequences.ts',
       'src/content/lessons/slides.ts',
       'src/content/lessons/topics.ts',
@@ -330,7 +330,7 @@ const WORKER_GROUPS: readonly Group[] = [
     ],
   },
   { name: 'step-engine', files: ['src/history/steps/edit.ts', 'src/history/steps/rows.ts'] },
-  { name: 'step-lines', files: ['src/formats/scenario/notation/row-titles.ts'] },
+  { name: 'step-lines', files: ['src/formats/scenario/notation/printing/row-titles.ts'] },
 ];
 
 const moduleIdOf = (file: string): string => normalizePath(resolve(repositoryRoot, file));

@@ -1,7 +1,7 @@
 /** Places the lifelines. Each gap gets the room that its marks, labels and channels need, and the rest is shared. */
 import { boundariesIn } from '../still/sides.ts';
 import type { Party, Sides } from '../still/types.ts';
-import { partitionText } from '../story/network.ts';
+import { partitionText } from '../story/sequence/network.ts';
 import { type Arrow, nameOfParty, type Row, type Sequence } from '../story/types.ts';
 import { linkCard } from './link-map.ts';
 import type { LogStyle } from './log-end.ts';

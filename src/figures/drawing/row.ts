@@ -1,6 +1,6 @@
 /** Draws one row of a sequence figure. Its shapes reserve their room first, and each label then takes a free place. */
 import type { Party, Sides } from '../still/types.ts';
-import { partitionText } from '../story/network.ts';
+import { partitionText } from '../story/sequence/network.ts';
 import type { Arrow, Band, LinkChange, Mark } from '../story/types.ts';
 import {
   arrowLabelWidth,

@@ -2,7 +2,7 @@
 import { formatList } from '#sim/util/english.ts';
 import type { FigureChoice } from '../drawing/figure.ts';
 import { roleLabel } from '#narration/core/server-labels.ts';
-import { partitionText } from '../story/network.ts';
+import { partitionText } from '../story/sequence/network.ts';
 import { type Mark, nameOfParty, partsOf, type Row, sectionsOf, type Verdict } from '../story/types.ts';
 
 const verdictTexts = (verdict: Verdict | undefined): readonly string[] =>

@@ -2,9 +2,9 @@
 import { endingsOf } from '#formats/scenario/endings.ts';
 import { serverLog, logTermsText } from '#formats/scenario/expectations/servers.ts';
 import { isNotation } from '#formats/scenario/notation/detect.ts';
-import { findCodeBlocks } from '#formats/scenario/notation/markdown.ts';
-import { printStory } from '#formats/scenario/notation/printer.ts';
-import { withLinesAsTitles } from '#formats/scenario/notation/row-titles.ts';
+import { findCodeBlocks } from '#formats/scenario/notation/source/markdown.ts';
+import { printStory } from '#formats/scenario/notation/printing/printer.ts';
+import { withLinesAsTitles } from '#formats/scenario/notation/printing/row-titles.ts';
 import type { ScenarioRunOptions } from '#formats/scenario/runner/run-state.ts';
 import { runScenarioWithHistory } from '#formats/scenario/runner/runner.ts';
 import type { Scenario } from '#formats/scenario/types.ts';

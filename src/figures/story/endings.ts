@@ -4,9 +4,9 @@ import type { ScenarioRunOptions } from '#formats/scenario/runner/run-state.ts';
 import { runScenarioWithHistory } from '#formats/scenario/runner/runner.ts';
 import type { ParseResult } from '#sim/util/validation.ts';
 import { type ScenarioSource, storySourceOf } from './from-scenario.ts';
-import { orderParties } from './network.ts';
+import { orderParties } from './sequence/network.ts';
 import { panelLabel } from './panel-label.ts';
-import { contentsOf } from './rows.ts';
+import { contentsOf } from './sequence/rows.ts';
 import { filmStory, MAX_COLOR_TERMS, type StoryFilm, type StorySource } from './tell.ts';
 import type { Section, SequencePart, Story } from './types.ts';
 

@@ -4,7 +4,7 @@ import type { Scenario } from '#formats/scenario/types.ts';
 import { listStoryRows } from '#history/steps/story-rows.ts';
 import { EventMark } from '#sim/state/types.ts';
 import type { StorySource } from './tell.ts';
-import { panelsOf, textOfRows } from './uncaptioned-panels.ts';
+import { panelsOf, textOfRows } from './slides/uncaptioned-panels.ts';
 
 export interface ScenarioSource extends StorySource {
   readonly scenario: Scenario;

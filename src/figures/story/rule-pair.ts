@@ -14,7 +14,7 @@ import { rulesEverDisabled } from '#sim/analysis/rules-ever-disabled.ts';
 import { formatList, plural, pluralize } from '#sim/util/english.ts';
 import { MS } from '#sim/util/time.ts';
 import type { ScenarioSource } from './from-scenario.ts';
-import { contentsOf } from './rows.ts';
+import { contentsOf } from './sequence/rows.ts';
 import { colorTermsOf, conflictIn, headingOf, tellSequence } from './tell.ts';
 import type { Telling } from './telling.ts';
 import type { RulePair, Verdict } from './types.ts';

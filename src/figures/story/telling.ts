@@ -1,4 +1,4 @@
-import type { RowSource } from './sheet.ts';
+import type { RowSource } from './sequence/sheet.ts';
 import type { Sequence } from './types.ts';
 
 /** A sequence, and what it was made from. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { FIGURE_SETTINGS } from './figure-setting.ts';
 import { writeScenario } from './file/writer.ts';
-import { printStory } from './notation/printer.ts';
+import { printStory } from './notation/printing/printer.ts';
 import { problemsOf, scenarioOf } from './notation/testing/stories.ts';
 
 test.each(FIGURE_SETTINGS)('“figure: %s” survives a conversion to JSON and back', (setting) => {

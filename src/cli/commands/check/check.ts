@@ -1,7 +1,7 @@
 /** `check`: runs scenarios and checks them against their expectations. */
-import { findCaveat } from '#formats/scenario/notation/caveats.ts';
+import { findCaveat } from '#formats/scenario/notation/hints/caveats.ts';
 import { isNotation } from '#formats/scenario/notation/detect.ts';
-import { findHints } from '#formats/scenario/notation/hints.ts';
+import { findHints } from '#formats/scenario/notation/hints/hints.ts';
 import { formatProblem, type ReplayInput } from '#grading/replay/input.ts';
 import { type PlayedInput, playInput } from '#grading/replay/playback.ts';
 import { inputsOfEndings, mergeFailures } from '../../endings.ts';

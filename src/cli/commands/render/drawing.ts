@@ -13,7 +13,7 @@ import { type FigureKind, figureKindOf, type PanelLayout, panelLayoutOf } from '
 import { versionNotice } from '#formats/scenario/file/version.ts';
 import { readScenario, runScenarioWithHistory, type Scenario } from '#formats/scenario/index.ts';
 import { locateFailure } from '#formats/scenario/notation/read.ts';
-import { findHints, PAIR_NEEDS_RULE } from '#formats/scenario/notation/hints.ts';
+import { findHints, PAIR_NEEDS_RULE } from '#formats/scenario/notation/hints/hints.ts';
 import { formatProblem, type ReplayInput } from '#grading/replay/input.ts';
 import { mergeFailures } from '../../endings.ts';
 import { UsageError } from '../../options.ts';

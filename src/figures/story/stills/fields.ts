@@ -10,7 +10,7 @@ import { EventMark } from '#sim/state/types.ts';
 import type { World } from '#sim/state/world.ts';
 import { MS } from '#sim/util/time.ts';
 import type { StillField } from '../../still/types.ts';
-import { PROGRESS_FIELDS, progressOf, votedForText, votersTextOf } from '../server-fields.ts';
+import { PROGRESS_FIELDS, progressOf, votedForText, votersTextOf } from '../labels/server-fields.ts';
 import type { Telling } from '../telling.ts';
 
 export interface StoryField extends StillField {

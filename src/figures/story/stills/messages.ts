@@ -13,7 +13,7 @@ import {
   lastOfEach,
   resultNotesOf,
   type Sighting,
-} from '../sightings.ts';
+} from '../labels/sightings.ts';
 import type { Telling } from '../telling.ts';
 
 export interface SectionMessages {

@@ -32,9 +32,9 @@ import type {
   StillRow,
   TextForms,
 } from '../../still/types.ts';
-import { type EntryInLog, kindOf, lookOf } from '../cells.ts';
-import { lossesIn } from '../losses.ts';
-import type { Replay } from '../replay.ts';
+import { type EntryInLog, kindOf, lookOf } from '../events/cells.ts';
+import { lossesIn } from '../events/losses.ts';
+import type { Replay } from '../events/replay.ts';
 import type { StoryField } from './fields.ts';
 import type { SectionMessages } from './messages.ts';
 import { nameOfParty } from '../types.ts';

@@ -2,7 +2,7 @@ import type { TextProblem } from '../file/problem.ts';
 import { readScenario } from './read.ts';
 import type { Scenario } from '../types.ts';
 import { isNotation } from './detect.ts';
-import { splitLines } from './markdown.ts';
+import { splitLines } from './source/markdown.ts';
 
 export interface Beginning {
   /** The lines before the first one that is rejected. */

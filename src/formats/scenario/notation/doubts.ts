@@ -1,4 +1,4 @@
-/** A line that may have been misread runs as it always has, and gets a note. See `open-doubts.ts`. */
+/** A line that may have been misread runs as it always has, and gets a note. See `hints/open-doubts.ts`. */
 import type { FileExpect } from '../file/types.ts';
 
 export interface Doubt {

@@ -3,7 +3,7 @@ import { scaledCaseCount } from '#dev/testing/cases.ts';
 import { createRandomSource, pickRandom } from '#sim/random-runs/random-source.ts';
 import { isCut } from '#sim/state/world.ts';
 import { runScenarioWithHistory } from '../runner/runner.ts';
-import { printStory } from './printer.ts';
+import { printStory } from './printing/printer.ts';
 import { hashesOf, problemsOf, scenarioOf } from './testing/stories.ts';
 
 const NAMES = 'ABCDE';

@@ -6,7 +6,7 @@ import { DISABLED_RULE_IDS } from '#raft/disabled-rules/index.ts';
 import { nodeOf } from '#sim/state/world.ts';
 import { runScenarioWithHistory } from '../runner/runner.ts';
 import { parseScenarioText, readScenario } from './read.ts';
-import { findCodeBlocks } from './markdown.ts';
+import { findCodeBlocks } from './source/markdown.ts';
 import { EXAMPLE_STORIES, hashesOf, problemsOf, scenarioOf } from './testing/stories.ts';
 
 const page = readFileSync(new URL('../../../../docs/stories.md', import.meta.url), 'utf8');

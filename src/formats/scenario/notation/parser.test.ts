@@ -3,7 +3,7 @@ import { createRandomSource, pickRandom } from '#sim/random-runs/random-source.t
 import { writeScenario } from '../file/writer.ts';
 import { readScenario } from './read.ts';
 import { readBeginning } from './beginning.ts';
-import { printStory } from './printer.ts';
+import { printStory } from './printing/printer.ts';
 import { EXAMPLE_STORIES, hashesOf, problemsOf, scenarioOf } from './testing/stories.ts';
 
 const ABC = 'servers: A B C\n';

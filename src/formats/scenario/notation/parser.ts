@@ -12,17 +12,17 @@ import { MAX_ENDINGS } from '../file/schema.ts';
 import { stepKindOf } from '../file/steps.ts';
 import type { FileCluster, FileExpect } from '../file/types.ts';
 import { UNTITLED } from '../file/writer.ts';
-import { isCaptionAmbiguous, isStepCaptionAmbiguous, readCaptionedCheck } from './captions.ts';
+import { isCaptionAmbiguous, isStepCaptionAmbiguous, readCaptionedCheck } from './lines/captions.ts';
 import { type Cast, firstCast, namesUpTo } from './cast.ts';
 import type { LineStep } from './links.ts';
-import { readCheckLine } from './check-lines.ts';
-import { readClusterLine, readServers } from './cluster-lines.ts';
+import { readCheckLine } from './lines/check-lines.ts';
+import { readClusterLine, readServers } from './lines/cluster-lines.ts';
 import type { Doubt } from './doubts.ts';
-import { strayFirstNames, type StrayWord } from './new-names.ts';
-import { type UnderstoodLine, usesServer } from './server-uses.ts';
-import { findSourceLines, type SourceLine, STEP_FIELDS } from './source-lines.ts';
-import { expandStart, isStartLine, readStartLine, type Starts } from './start-lines.ts';
-import { readStepLine } from './step-reader.ts';
+import { strayFirstNames, type StrayWord } from './lines/new-names.ts';
+import { type UnderstoodLine, usesServer } from './lines/server-uses.ts';
+import { findSourceLines, type SourceLine, STEP_FIELDS } from './source/source-lines.ts';
+import { expandStart, isStartLine, readStartLine, type Starts } from './lines/start-lines.ts';
+import { readStepLine } from './lines/step-reader.ts';
 import {
   addFigureField,
   addShowField,
@@ -31,8 +31,8 @@ import {
   type DraftStep,
   draftStep,
   questionProblem,
-} from './story-fields.ts';
-import { tokenize } from './tokens.ts';
+} from './lines/story-fields.ts';
+import { tokenize } from './source/tokens.ts';
 
 export interface ParsedStory extends Extract<ParsedJson, { ok: true }> {
   readonly names: ServerNames | undefined;

@@ -7,7 +7,7 @@ import { readParsedScenario, type ReadScenarioResult } from '../file/reader.ts';
 import type { Scenario, ScenarioStep } from '../types.ts';
 import { isNotation } from './detect.ts';
 import { type ParsedStory, parseNotation } from './parser.ts';
-import type { DraftStep } from './story-fields.ts';
+import type { DraftStep } from './lines/story-fields.ts';
 import { failurePrefix } from '../runner/script.ts';
 
 const BOTH_FORMATS =

@@ -1,5 +1,5 @@
 /** Finds the open run's panels that have no caption. This module loads on demand. */
-import { choosePanels, marksByEvents, type UncaptionedPanel } from '#figures/story/uncaptioned-panels.ts';
+import { choosePanels, marksByEvents, type UncaptionedPanel } from '#figures/story/slides/uncaptioned-panels.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
 import { uncaptionedChoices } from './captions.ts';

@@ -16,7 +16,7 @@ import type { WorkerSession } from '../run/session.ts';
 import type { OpenScenario } from '../run/state.ts';
 import { toStoredRun } from '../run/stored-run.ts';
 import { toEditedScenario } from '../scenarios/notes-editor.ts';
-import type { UncaptionedPanel } from '#figures/story/uncaptioned-panels.ts';
+import type { UncaptionedPanel } from '#figures/story/slides/uncaptioned-panels.ts';
 import type { StoryStep } from '#formats/scenario/types.ts';
 import type { SliceStore } from '../slice.ts';
 import type { State } from '../state.ts';

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { scaledCaseCount } from '#dev/testing/cases.ts';
-import { tellTurningPoints, type TurningSlide } from '#figures/story/turning-slides.ts';
+import { tellTurningPoints, type TurningSlide } from '#figures/story/slides/turning-slides.ts';
 import FIGURE_8 from '#content/scenarios/commit/figure-8-with-rule.json?raw';
 import { scenarioOf } from '#formats/scenario/notation/testing/stories.ts';
 import { runScenarioWithHistory } from '#formats/scenario/runner/runner.ts';

@@ -1,5 +1,5 @@
 /** The methods of Step by step. They load on demand. */
-import { withLinesAsTitles } from '#formats/scenario/notation/row-titles.ts';
+import { withLinesAsTitles } from '#formats/scenario/notation/printing/row-titles.ts';
 import { type History, type Moment, worldAt } from '#history/index.ts';
 import { forkHistory } from '#history/record/fork.ts';
 import { listActions } from '#history/steps/actions.ts';

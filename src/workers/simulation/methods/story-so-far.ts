@@ -1,5 +1,5 @@
 /** Lists the open run's turning points for Live's side panel. This module loads on demand. */
-import { headingOfPoint } from '#figures/story/turning-slides.ts';
+import { headingOfPoint } from '#figures/story/slides/turning-slides.ts';
 import type { History } from '#history/record/history.ts';
 import { RUN_START } from '#history/record/moment.ts';
 import { currentMoment, endMoment } from '#history/record/navigation.ts';

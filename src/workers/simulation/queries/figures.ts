@@ -2,8 +2,8 @@
 import { storyAsMarkdown } from '#figures/output/markdown.ts';
 import { tellEndings } from '#figures/story/endings.ts';
 import { type ScenarioSource, storySourceOf, withFigureCaptions } from '#figures/story/from-scenario.ts';
-import { withOneSetupNote } from '#figures/story/setup-note.ts';
-import { momentOfBegin } from '#figures/story/setup.ts';
+import { withOneSetupNote } from '#figures/story/slides/setup-note.ts';
+import { momentOfBegin } from '#figures/story/slides/setup.ts';
 import { type StorySource, tellStory } from '#figures/story/tell.ts';
 import type { Story } from '#figures/story/types.ts';
 import { tellWholeFilm, type WholeFilm } from '#figures/story/whole-film.ts';

@@ -1,8 +1,8 @@
 /** Adds the slides that have no caption to a story. This module loads on demand. */
-import { withAutomaticText } from '#figures/story/automatic-slides.ts';
-import { momentOfBegin } from '#figures/story/setup.ts';
-import type { TurningSource } from '#figures/story/turning-slides.ts';
-import { choosePanels, marksByEvents, withUncaptionedPanels } from '#figures/story/uncaptioned-panels.ts';
+import { withAutomaticText } from '#figures/story/slides/automatic-slides.ts';
+import { momentOfBegin } from '#figures/story/slides/setup.ts';
+import type { TurningSource } from '#figures/story/slides/turning-slides.ts';
+import { choosePanels, marksByEvents, withUncaptionedPanels } from '#figures/story/slides/uncaptioned-panels.ts';
 import type { ScenarioWithHistory } from '#formats/scenario/runner/script.ts';
 import type { StoryStep } from '#formats/scenario/types.ts';
 import type { ServerNames } from '#formats/server-names.ts';

@@ -3,7 +3,7 @@ import { checkLinearizability } from '#history/linearizability-check/verdict.ts'
 import { toArray } from '#sim/index.ts';
 import { pageViewOf } from '#frame/page-view.ts';
 import type { History } from '#history/record/history.ts';
-import type { TurningSource } from '#figures/story/turning-slides.ts';
+import type { TurningSource } from '#figures/story/slides/turning-slides.ts';
 
 /** Returns the cluster at the history's present, as the Playground has it. */
 export function viewOf(history: History): ReturnType<TurningSource['viewOf']> {

@@ -1,7 +1,7 @@
 /** Finds the panels of each of a story's alternative endings. This module loads on demand. */
-import { withAutomaticText } from '#figures/story/automatic-slides.ts';
-import { tellSection } from '#figures/story/turning-slides.ts';
-import { withUncaptionedPanels } from '#figures/story/uncaptioned-panels.ts';
+import { withAutomaticText } from '#figures/story/slides/automatic-slides.ts';
+import { tellSection } from '#figures/story/slides/turning-slides.ts';
+import { withUncaptionedPanels } from '#figures/story/slides/uncaptioned-panels.ts';
 import { endingsOf } from '#formats/scenario/endings.ts';
 import type { ScenarioRunOptions } from '#formats/scenario/runner/run-state.ts';
 import { runScenarioWithHistory } from '#formats/scenario/runner/runner.ts';

@@ -1,5 +1,5 @@
 /** Joins a run's turning points with its author's captions and marks. This module loads on demand. */
-import { tellSection, tellTurningPoints, type TurningSlide } from '#figures/story/turning-slides.ts';
+import { tellSection, tellTurningPoints, type TurningSlide } from '#figures/story/slides/turning-slides.ts';
 import { OWN_STEP } from '#formats/scenario/deciding-step.ts';
 import type { ScenarioWithHistory } from '#formats/scenario/runner/script.ts';
 import type { StoryStep } from '#formats/scenario/types.ts';

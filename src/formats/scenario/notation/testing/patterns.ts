@@ -1,5 +1,5 @@
-import { matchesOf, type Phrase, type SlotFinder } from '../patterns.ts';
-import { tokenize } from '../tokens.ts';
+import { matchesOf, type Phrase, type SlotFinder } from '../patterns/patterns.ts';
+import { tokenize } from '../source/tokens.ts';
 
 /** Returns "example, pattern N" for each pattern that is not the first to read any of the lines. */
 export function unusedPatterns<Meaning>(

@@ -4,7 +4,7 @@ import type { History } from '#history/index.ts';
 import { stateHash } from '#sim/index.ts';
 import { endingsOf } from '../../endings.ts';
 import { recordReadableScenario } from '../../file/readable-recorder.ts';
-import { findHints } from '../hints.ts';
+import { findHints } from '../hints/hints.ts';
 import { locateFailure, readScenario } from '../read.ts';
 import { runScenario, runScenarioWithHistory } from '../../runner/runner.ts';
 import type { Scenario } from '../../types.ts';

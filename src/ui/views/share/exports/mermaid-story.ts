@@ -1,6 +1,6 @@
 /** Writes the rows of a story's sequence figure as a Mermaid sequence diagram. */
-import { labelText } from '#figures/story/arrows.ts';
-import { partitionText } from '#figures/story/network.ts';
+import { labelText } from '#figures/story/labels/arrows.ts';
+import { partitionText } from '#figures/story/sequence/network.ts';
 import {
   type Arrow,
   type Band,

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { panelLabel } from '#figures/story/panel-label.ts';
 import { useStoreFields } from '#ui/hooks/use-store-fields.ts';
 import { actions, selectShowsSteps, type StoryStep, useStore } from '#ui/store/index.ts';
-import type { UncaptionedPanel } from '#figures/story/uncaptioned-panels.ts';
+import type { UncaptionedPanel } from '#figures/story/slides/uncaptioned-panels.ts';
 import { tellsTurningPoints } from '#ui/store/scenarios/captions.ts';
 import { selectListsRows } from './items.ts';
 import { listText } from './text.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import type { StoryBlock } from '#formats/scenario/notation/markdown-stories.ts';
-import { findSourceLines } from '#formats/scenario/notation/source-lines.ts';
+import type { StoryBlock } from '#formats/scenario/notation/source/markdown-stories.ts';
+import { findSourceLines } from '#formats/scenario/notation/source/source-lines.ts';
 import { Button } from '#ui/kit/controls/index.ts';
 import { asTyped } from '#ui/kit/jsx/shown-text.ts';
 import { actions } from '#ui/store/index.ts';

@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo, useRef } from 'react';
-import { findStoryBlocks, type StoryBlock } from '#formats/scenario/notation/markdown-stories.ts';
+import { findStoryBlocks, type StoryBlock } from '#formats/scenario/notation/source/markdown-stories.ts';
 import { Button } from '#ui/kit/controls/index.ts';
 import { actions, useStore } from '#ui/store/index.ts';
 import { BlockChoice } from './BlockChoice.tsx';

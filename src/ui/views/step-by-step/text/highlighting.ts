@@ -1,8 +1,8 @@
 /** Tells verbs, fields, captions and comments apart, by the rules of the notation's own reader. */
 import type { Range, Text } from '@codemirror/state';
 import { Decoration, type DecorationSet, type EditorView, ViewPlugin } from '@codemirror/view';
-import { findSourceLines } from '#formats/scenario/notation/source-lines.ts';
-import { marginOf } from '#formats/scenario/notation/tokens.ts';
+import { findSourceLines } from '#formats/scenario/notation/source/source-lines.ts';
+import { marginOf } from '#formats/scenario/notation/source/tokens.ts';
 
 type Part = readonly [kind: 'verb' | 'field' | 'caption' | 'comment', from: number, to: number];
 
