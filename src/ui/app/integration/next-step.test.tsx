@@ -108,6 +108,17 @@ test('a cell of the ballot opens its message’s card, and a replaced request is
   expect(within(picture()).queryByText('RequestVote from S3 to S4')).toBeNull();
 });
 
+test('a waiting message has no raised button, which would compete with the ring around the server that acts', async () => {
+  await openSteps();
+  await choose(/^S1, /, /^Time out/);
+  const isRaised = (name) => button(name).querySelector('[class*=raised]') !== null;
+  expect([/^S1, /, /^RequestVote from S1 to S2/, /^RequestVote from S1 to S5/].map(isRaised)).toEqual([
+    true,
+    false,
+    false,
+  ]);
+});
+
 test('N delivers the outlined message, or else the next one', async () => {
   await openSteps();
   await choose(/^S1, /, /^Time out/);

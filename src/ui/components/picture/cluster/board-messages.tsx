@@ -131,6 +131,8 @@ function RestingMessage(props: DrawnMessage & { readonly mark: MessageMark; read
   const [width, height] = [box.right - box.left, box.bottom - box.top];
   const cornerRadius = Math.min(height, MARK_TEXT_INSET) / 2;
   const isNext = message.id === scene.nextMessage;
+  // Step by step rings the server that just acted, which a button around every message would hide.
+  const isRaised = !scene.isStepByStep;
   const outline = isNext ? styles.nextRing : message.onBoard === 'delayed' ? styles.delayedRing : undefined;
   return (
     <Target
@@ -141,7 +143,7 @@ function RestingMessage(props: DrawnMessage & { readonly mark: MessageMark; read
       box={box}
       touchBox={boxAround(center, { width: Math.max(width, TOUCH_SIZE), height: Math.max(height, TOUCH_SIZE) })}
       cornerRadius={cornerRadius}
-      isRaised
+      isRaised={isRaised}
     >
       {outline && <rect className={outline} {...rectOf(box)} rx={cornerRadius} />}
       <g opacity={opacityOf(message, scene)}>
