@@ -1,8 +1,8 @@
 /** Places the label of an arrow, which has no glyph to stay next to. */
-import { cross, least, range } from 'd3';
-import { type Box, boxAround, distanceToBox, segmentIntersectsBox } from '#ui/geometry/plane.ts';
+import { cross, least, min, range } from 'd3';
+import { type Box, boxAround, distanceToBox, segmentDistanceToBox, segmentIntersectsBox } from '#ui/geometry/plane.ts';
 import { type MessageRoute, pointOnRoute, routeSegments } from './routes.ts';
-import { isFreeForLabel, type Obstacles } from './stationary-labels.ts';
+import { isFreeForLabel, type Obstacles, type StationaryMessage } from './stationary-labels.ts';
 
 const LABEL_HEIGHT = 18;
 /** The label belongs this far to the arrow's right, because the reply is on its left. */
@@ -18,20 +18,28 @@ const COST = { coveredLine: 14, coveredArrow: 70 };
 export function placeArrowLabel(
   arrow: MessageRoute,
   width: number,
-  otherRoutes: readonly MessageRoute[],
+  others: readonly StationaryMessage[],
   obstacles: Obstacles,
 ): Box | undefined {
   const middle = pointOnRoute(arrow, arrow.length / 2);
   const ideal = { x: middle.x - SIDE_GAP * Math.sin(arrow.angle), y: middle.y + SIDE_GAP * Math.cos(arrow.angle) };
-  const [ownLines, otherLines] = [routeSegments(arrow), otherRoutes.flatMap((route) => routeSegments(route))];
+  const [ownLines, otherLines] = [routeSegments(arrow), others.flatMap(({ route }) => routeSegments(route))];
+  const replies = others.filter(({ isFaded }) => !isFaded);
+  const seemsToNameReply = (box: Box): boolean =>
+    replies.some(({ route }) => distanceToRoute(route, box) < distanceToRoute(arrow, box));
   const places = OFFSETS.map(([x, y]) =>
     boxAround({ x: middle.x + x, y: middle.y + y }, { width, height: LABEL_HEIGHT }),
   );
   return least(
-    places.filter((box) => distanceToBox(middle, box) <= MAX_DISTANCE && isFreeForLabel(box, obstacles)),
+    places.filter(
+      (box) => distanceToBox(middle, box) <= MAX_DISTANCE && isFreeForLabel(box, obstacles) && !seemsToNameReply(box),
+    ),
     (box) =>
       distanceToBox(ideal, box) +
       COST.coveredLine * otherLines.filter(({ a, b }) => segmentIntersectsBox(a, b, box)).length +
       (ownLines.some(({ a, b }) => segmentIntersectsBox(a, b, box, 7)) ? COST.coveredArrow : 0),
   );
 }
+
+const distanceToRoute = (route: MessageRoute, box: Box): number =>
+  min(routeSegments(route), ({ a, b }) => segmentDistanceToBox(a, b, box))!;

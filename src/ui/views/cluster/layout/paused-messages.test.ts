@@ -1,6 +1,6 @@
 import { cross } from 'd3';
 import { expect, test } from 'vitest';
-import { boxesOverlap } from '#ui/geometry/plane.ts';
+import { boxesOverlap, distance, segmentDistanceToBox, segmentIntersectsBox } from '#ui/geometry/plane.ts';
 import { messageLabelBox } from '../geometry/message-labels.ts';
 import { pointOnRoute } from '../geometry/routes.ts';
 import { layOutClusterView } from './cluster-layout.ts';
@@ -10,13 +10,8 @@ import { layOutPausedMessages } from './paused-messages.ts';
 const IDS = [1, 2, 3, 4, 5];
 const LABEL_WIDTH = 80;
 
-test.each([
-  [390, 240],
-  [460, 300],
-  [490, 320],
-  [596, 400],
-])('no label covers a role or a tally in a view of %i × %i', (width, height) => {
-  const layout = layOutClusterView({
+const layOutFiveServers = (width, height) =>
+  layOutClusterView({
     width,
     height,
     serverCount: 5,
@@ -27,6 +22,14 @@ test.each([
     showsDetails: true,
     toolbar: 'none',
   });
+
+test.each([
+  [390, 240],
+  [460, 300],
+  [490, 320],
+  [596, 400],
+])('no label covers a role or a tally in a view of %i × %i', (width, height) => {
+  const layout = layOutFiveServers(width, height);
   const boxes = cross(IDS, IDS).flatMap(([from, to]) => {
     if (from === to) return [];
     const route = routeBetween({ from, to, fate: 'arrive', duplicate: false }, layout)!;
@@ -73,4 +76,40 @@ test('on a laptop, a reply that has just left keeps its label beside the request
     );
   });
   expect(unlabeled).toEqual([]);
+});
+
+/** Lays out a request between each pair of servers, with its reply on the way back. */
+function requestsWithReplies(width, height) {
+  const layout = layOutFiveServers(width, height);
+  const pairs = cross(IDS, IDS).filter(([from, to]) => from !== to);
+  return pairs.map(([from, to]) => {
+    const route = routeBetween({ from, to, fate: 'arrive', duplicate: false }, layout)!;
+    const reply = { id: 1, lane: '', sharedLabelGroup: '', route, routeDistance: 0, labelWidth: LABEL_WIDTH };
+    const request = { kind: 'requestVote', from: to, to: from, term: 1, isLost: false } as const;
+    return { layout, reply, arrow: layOutPausedMessages([reply], request, layout).arrow! };
+  });
+}
+
+test('an arrow’s label is never closer to the reply than to the arrow', () => {
+  const labeled = [460, 490, 596]
+    .flatMap((width) => requestsWithReplies(width, 320))
+    .filter(({ arrow }) => arrow.label);
+  const gap = (route, box) => segmentDistanceToBox(route.from, pointOnRoute(route, route.length), box);
+  expect(labeled.length).toBeGreaterThanOrEqual(20);
+  expect(
+    labeled.filter(({ reply, arrow: { route, label } }) => gap(reply.route, label.box) < gap(route, label.box)),
+  ).toEqual([]);
+});
+
+test('on a phone, an arrow changes its lane only to pass a label', () => {
+  const arrows = [360, 390, 420].flatMap((height) => requestsWithReplies(390, height));
+  const counts = arrows.flatMap(({ layout, arrow: { message, route } }) => {
+    const outerRoute = routeBetween({ ...message, fate: 'arrive', duplicate: true }, layout)!;
+    const slots = [...layout.labelSlots, ...layout.voteSlots];
+    const crossedCount = (route) =>
+      slots.filter((slot) => segmentIntersectsBox(route.from, pointOnRoute(route, route.length), slot, 5)).length;
+    return distance(route.from, outerRoute.from) > 0 ? crossedCount(outerRoute) - crossedCount(route) : [];
+  });
+  expect(counts.length).toBeGreaterThan(0);
+  expect(Math.min(...counts)).toBeGreaterThan(0);
 });

@@ -1,12 +1,13 @@
 /** While paused, all glyphs and then all labels are placed together, so that none of them covers text. */
+import { least } from 'd3';
 import type { EventMessage } from '#history/news/types.ts';
 import { endedMessageLabel, MESSAGE_LABELS } from '#ui/components/text/message-labels.ts';
-import { type Box, boxAround } from '#ui/geometry/plane.ts';
+import { type Box, boxAround, segmentIntersectsBox } from '#ui/geometry/plane.ts';
 import { textWidth } from '#ui/geometry/text-width.ts';
 import { placeArrowLabel } from '../geometry/arrow-label.ts';
 import type { MessageLabelPlacement } from '../geometry/message-labels.ts';
 import { SERVER_CLEARANCE_RADII } from '../geometry/ring.ts';
-import { type MessageRoute, pointOnRoute } from '../geometry/routes.ts';
+import { type MessageRoute, pointOnRoute, routeSegments } from '../geometry/routes.ts';
 import { placeStationaryGlyphs, type StationaryGlyph } from '../geometry/stationary-glyphs.ts';
 import {
   glyphBox,
@@ -42,8 +43,7 @@ export function layOutPausedMessages(
   layout: ClusterViewLayout,
 ): PausedLayout {
   const { positions, ring, occupiedBoxes, voteBoxes, voteSlots, serversWithWideTimerRing, frame } = layout;
-  // In a duplicate's lane, the arrow stays clear of the reply's glyph.
-  const route = ended && routeBetween({ ...ended, fate: ended.isLost ? 'lose' : 'arrive', duplicate: true }, layout);
+  const route = ended && routeOfArrow(ended, layout);
   const arrowhead = route ? [arrowheadBox(route)] : [];
   const tallies = serversWithWideTimerRing.flatMap((id) => voteSlots[id] ?? []);
   const glyphs = placeStationaryGlyphs(messages, [
@@ -72,6 +72,19 @@ export function layOutPausedMessages(
   };
 }
 
+/** Half the width of the arrow's line, and of the halo around text. */
+const ARROW_CLEARANCE = 5;
+
+/** In a duplicate's lane, the arrow stays clear of the reply's glyph. It takes the usual lane if that covers less text. */
+function routeOfArrow(message: EventMessage, layout: ClusterViewLayout): MessageRoute | undefined {
+  const fate = message.isLost ? 'lose' : 'arrive';
+  const routes = [true, false].flatMap((duplicate) => routeBetween({ ...message, fate, duplicate }, layout) ?? []);
+  const slots = [...layout.labelSlots, ...layout.voteSlots].filter(({ lineCount }) => lineCount > 0);
+  const crosses = (route: MessageRoute, slot: Box): boolean =>
+    routeSegments(route).some(({ a, b }) => segmentIntersectsBox(a, b, slot, ARROW_CLEARANCE));
+  return least(routes, (route) => slots.filter((slot) => crosses(route, slot)).length);
+}
+
 const arrowheadBox = (route: MessageRoute): Box =>
   boxAround(pointOnRoute(route, route.length - ARROWHEAD_LENGTH / 2), {
     width: ARROWHEAD_LENGTH,
@@ -85,9 +98,8 @@ function labelOfArrow(
   obstacles: Obstacles,
 ): EventArrow['label'] {
   const name = MESSAGE_LABELS[message.kind];
-  const otherRoutes = others.map((other) => other.route);
   for (const text of [endedMessageLabel(name, message, message.isLost), name]) {
-    const box = placeArrowLabel(route, textWidth(text, ARROW_LABEL_SIZE, true), otherRoutes, obstacles);
+    const box = placeArrowLabel(route, textWidth(text, ARROW_LABEL_SIZE, true), others, obstacles);
     if (box) return { text, box };
   }
   return null;
