@@ -2,7 +2,7 @@ import type { Locator, Page } from 'playwright/test';
 import { expectAccessible } from '../../support/axe.ts';
 import { Presentation } from '../../support/presentation.ts';
 import { expect, test } from '../../support/test.ts';
-import { barButton } from '../../support/viewer.ts';
+import { barButton, textOf } from '../../support/viewer.ts';
 
 test.use({ viewport: { width: 1366, height: 657 }, contextOptions: { reducedMotion: 'reduce' } });
 
@@ -149,4 +149,26 @@ test('a shared solution stays hidden until the student chooses to watch it', asy
   await button(page, /^All levels/).click();
   await expect(page.getByRole('main')).toContainText('0 of 12 solved');
   await expectAccessible(page);
+});
+
+test('a task keeps its logs and its directions in view after a move', async ({ page }) => {
+  await page.goto('./#lesson/log-matching');
+  await button(page, /^S1\b/).first().click();
+  await move(page, /^Time out/).click();
+
+  await test.step('a server’s card covers no entry', async () => {
+    await button(page, /^S2\b/).first().click();
+    const card = await edgesOf(page.getByRole('menu', { name: 'S2' }));
+    const entries = await Promise.all((await page.locator('[data-draws^="entry:"]').all()).map(edgesOf));
+    expect(entries).toHaveLength(3);
+    const isCovered = ({ left, right, top, bottom }: typeof card): boolean =>
+      left < card.right && right > card.left && top < card.bottom && bottom > card.top;
+    expect(entries.filter(isCovered)).toEqual([]);
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('a short phone shows the whole of the directions', async () => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await expect(textOf(page).getByText(/^Your turn/)).toBeInViewport({ ratio: 1 });
+  });
 });

@@ -85,6 +85,7 @@ export function Board(props: Props): ReactNode {
   }, [isSolved]);
   const limits = isSolved ? '' : limitsOf(board, moves, view === null || canMove(view));
   const rulesOff = look === 'broken' ? '' : disabledRulesSummary(view?.legs.at(-1)!.scene.disabledRules ?? []);
+  const isIntroductionPast = look !== 'broken' && (moves.length > 0 || note !== null);
   const announcement = replay
     ? replayAnnouncement(state, board)
     : joinMessages(note?.tone === 'hint' ? [note] : [result, isSolved ? { ...note!, lead: `${title}.` } : note]);
@@ -122,10 +123,7 @@ export function Board(props: Props): ReactNode {
         next={awaitsReplay ? replayNext : { ...(isSolved ? done : skip), run: onLeave, isQuiet: !isSolved }}
       >
         {subtitle !== '' && (
-          <p
-            className={styles.subtitle}
-            data-is-past={look !== 'broken' && (moves.length > 0 || note !== null) ? '' : undefined}
-          >
+          <p className={styles.subtitle} data-is-past={isIntroductionPast ? '' : undefined}>
             <SubscriptText text={subtitle} />
           </p>
         )}
@@ -136,7 +134,7 @@ export function Board(props: Props): ReactNode {
             ))}
           </ul>
         )}
-        <div className={styles.status}>
+        <div className={styles.status} data-is-past={isIntroductionPast ? '' : undefined}>
           {rulesOff !== '' && (
             <p className={styles.limits}>
               <b className={styles.ruleOff}>

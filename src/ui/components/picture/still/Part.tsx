@@ -35,7 +35,7 @@ interface ContentProps extends Pick<StillPart, 'name' | 'shapes' | 'label'> {
   readonly area: StillPart['selects'];
 }
 
-/** Doesn't render again if its part only moves, as when a long log grows. Tests find it by `data-draws`. */
+/** Doesn't render again if its part only moves, as when a long log grows. Cards and tests find it by `data-draws`. */
 const PartContent = memo(function PartContent({ name, shapes, label, area }: ContentProps): ReactNode {
   const content = (
     <g
