@@ -4,7 +4,7 @@ import type { Still } from '../../still/types.ts';
 import { type Coloring, coloringOf } from '../glyphs.ts';
 import { stack } from '../shapes.ts';
 import { type EntryStyle, TWO_LINE_HEIGHT } from './entry.ts';
-import { footerLines, REMARK_HEIGHT } from './footer.ts';
+import { footerLines, REMARK_HEIGHT, RESERVED_LINE_HEIGHT } from './footer.ts';
 import {
   divideHeight,
   HEADER_HEIGHT,
@@ -101,7 +101,8 @@ function withFooter(stills: readonly Still[], room: LayoutRoom, allowsNotesBelow
           ),
         ).height,
     );
-    const needed = Math.max(Math.min(footerRoom.height, (room.reservedLineCount ?? 0) * 18), ...heights);
+    const reserved = (room.reservedLineCount ?? 0) * RESERVED_LINE_HEIGHT;
+    const needed = Math.max(Math.min(footerRoom.height, reserved), ...heights);
     if (needed > footerHeight) layout = arrange(stills, room, needed, allowsNotesBelow);
     else return layout;
   }
