@@ -13,7 +13,7 @@ import type { LostState } from '../steps/restart.ts';
  * The ranking of events, most important first. A `split` vote is a state, so no event has that kind. `routine` is a
  * commit, or a timeout that adds nothing to the ones before it. Every other event is a `detail`.
  */
-export const NEWS_KINDS = [
+const NEWS_KINDS = [
   'deletion',
   'win',
   'defeat',

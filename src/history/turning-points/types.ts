@@ -6,7 +6,7 @@ import type { EventNews, NamedEntry, News } from '../news/types.ts';
 import type { Moment } from '../record/moment.ts';
 
 /** Most important first. */
-export const TURNING_KINDS = [
+const TURNING_KINDS = [
   'violation',
   /** Of anything but a no-op. */
   'deletion',

@@ -40,7 +40,7 @@ function sentencesFor(clauses: readonly Clause[]): readonly string[] {
   return Array.from({ length: count }, (_, i) => joinSentence(parts.slice(startOf(i), startOf(i + 1))));
 }
 
-export const listSentences = (clauses: readonly Clause[]): readonly string[] =>
+const listSentences = (clauses: readonly Clause[]): readonly string[] =>
   split(clauses, (previous, next) => previous.place !== undefined || next.place === 'alone')
     .flatMap((group) => sentencesFor(group).map((text) => ({ text, isAlone: group[0]!.place === 'alone' })))
     .map(({ text, isAlone }, i) => (i === 0 || isAlone ? capitalize(text) : `Then ${text}`));

@@ -137,7 +137,7 @@ export function stuckWriteText({ point }: Telling): PointText {
 }
 
 /** Leaves the no-ops out of a deletion, so that its heading can name the writes. */
-export const withoutNoOps = ({ news, entries, kind }: Occurrence): EventNews =>
+const withoutNoOps = ({ news, entries, kind }: Occurrence): EventNews =>
   kind === 'deletion' && news.deleted ? { ...news, deleted: spanAround(entries) } : news;
 
 export function deletionText(telling: Telling): PointText {
