@@ -2,22 +2,19 @@
 import { allVotersIn, configurationOf } from '#raft/core/configuration.ts';
 import { countQuorum, hasQuorum, quorumOfServer } from '#raft/core/quorum.ts';
 import { NOBODY, type ServerId, type Term } from '#raft/core/types.ts';
-import { type VoteDenialReason, voteDenialReasonOf } from '#raft/elections/reports.ts';
-import { isIgnoredVoteRequest } from '#raft/roles/leader-stickiness.ts';
+import type { VoteDenialReason } from '#raft/elections/reports.ts';
 import { FINAL_VOTE_RULES } from '#sim/analysis/quorum-status.ts';
+import { withheldVoteReasonOf } from '#sim/analysis/vote-denials.ts';
 import { STEP_MECHANICS } from '#sim/commands/step.ts';
 import { findLeaderRecord } from '#sim/state/ghost.ts';
 import { EventMark, type SimEvent } from '#sim/state/types.ts';
 import { isCut, nodeOf, type World } from '#sim/state/world.ts';
-import { lastEventWhere, voteInTerm } from '../explain/lookup/events.ts';
+import { lastEventWhere, MAX_ELECTION_EVENTS, voteInTerm } from '../explain/lookup/events.ts';
 import { lastCommand } from '../explain/lookup/faults.ts';
 import type { History } from '../record/history.ts';
 import { momentAfter } from '../record/navigation.ts';
 import { eventById, eventsFrom, worldAt } from '../record/replay.ts';
 import type { Defeat, MissingVoteReason } from './types.ts';
-
-/** An election's messages arrive within this many events, unless they are held back. */
-const MAX_ELECTION_EVENTS = 6000;
 
 /** The reasons that can't change within the term come first. A defeat names only as many as it takes. */
 const FINAL_REASONS: readonly MissingVoteReason[] = ['logNotUpToDate', 'votedFor', 'newerTerm'];
@@ -65,7 +62,7 @@ function defeatOf({ candidate, term, isPreVote, winner, missing, hasMajorityWith
 
 function denialIn({ firedRules }: SimEvent): VoteDenialReason | null {
   for (const report of firedRules) {
-    const reason = isIgnoredVoteRequest(report) ? 'hearsLeader' : voteDenialReasonOf(report);
+    const reason = withheldVoteReasonOf(report);
     if (reason !== null) return reason;
   }
   return null;

@@ -4,14 +4,14 @@
  * picture shows. Each event has `marks`, which are bit flags for the kinds of change that it made.
  */
 import type { Focus } from '#formats/focus.ts';
-import { lastEventWhere, voteInTerm } from '#history/explain/lookup/events.ts';
+import { lastEventWhere, MAX_ELECTION_EVENTS, voteInTerm } from '#history/explain/lookup/events.ts';
 import { eventsFrom, type History } from '#history/index.ts';
 import { configurationOf, isVoterIn } from '#raft/core/configuration.ts';
 import { NOBODY, type ServerId, type Term } from '#raft/core/types.ts';
 import { grantingVotersIn } from '#raft/core/votes.ts';
-import { isElectionWin, voteDenialReasonOf } from '#raft/elections/reports.ts';
-import { isIgnoredVoteRequest } from '#raft/roles/leader-stickiness.ts';
+import { isElectionWin } from '#raft/elections/reports.ts';
 import { quorumDecisionIn } from '#sim/analysis/quorum-decisions.ts';
+import { withheldVoteReasonOf } from '#sim/analysis/vote-denials.ts';
 import { messagesQueuedWhilePaused, scheduledMessages } from '#sim/network/network.ts';
 import { EventMark, type SimEvent } from '#sim/state/types.ts';
 import { nodeOf, type World } from '#sim/state/world.ts';
@@ -27,9 +27,6 @@ interface Campaign {
   /** For a pre-vote, the proposed term. */
   readonly term: Term;
 }
-
-/** An election's messages arrive within this many events, unless they are held back. */
-const MAX_SCANNED_EVENTS = 6000;
 
 /** Tallies the elections that the focus names. By default, these are all elections of the highest term. */
 export function electionTallies(history: History, focus: Focus): readonly ElectionTally[] {
@@ -142,7 +139,7 @@ function followCampaign(history: History, campaign: Campaign) {
   let status: ElectionTally['status'] = 'open';
   let roundStart = start.id;
   for (const event of eventsFrom(history, start.id)) {
-    if (event.id >= Math.min(history.world.events, start.id + MAX_SCANNED_EVENTS)) break;
+    if (event.id >= Math.min(history.world.events, start.id + MAX_ELECTION_EVENTS)) break;
     if ((event.marks & EventMark.queuedWhilePaused) !== 0) continue;
     const { from = NOBODY, to = NOBODY, body, sendEventId = 0 } = event.envelope ?? {};
     // A message of an earlier round of PreVote has the same term, but its loss says nothing about this round.
@@ -176,7 +173,7 @@ function followCampaign(history: History, campaign: Campaign) {
   return { status, cells };
 }
 
-/** Finds the event that ended a campaign, even if it lasted longer than `MAX_SCANNED_EVENTS`. */
+/** Finds the event that ended a campaign, even if it lasted longer than `MAX_ELECTION_EVENTS`. */
 function endOf(history: History, { start, candidate }: Campaign): SimEvent | null {
   const { persistent, volatile } = start.after!;
   const startsInCampaign = ({ before, after }: SimEvent): boolean =>
@@ -210,7 +207,7 @@ function countedVoters(event: SimEvent, status: ElectionTally['status']): readon
 /** Returns a voter's decision on a request. */
 function decisionIn({ firedRules }: SimEvent): TallyCell {
   for (const report of firedRules) {
-    const reason = isIgnoredVoteRequest(report) ? 'hearsLeader' : voteDenialReasonOf(report);
+    const reason = withheldVoteReasonOf(report);
     if (reason !== null) return missingVote(reason, report.facts[reason === 'newerTerm' ? 'currentTerm' : 'votedFor']);
   }
   return missingVote('voteInFlight');

@@ -1,7 +1,7 @@
 /** A step that is being played on a copy of the world, and the operations that all steps share. */
 import type { ServerId } from '#raft/core/types.ts';
-import { type VoteDenialReason, voteDenialReasonOf } from '#raft/elections/reports.ts';
-import { isIgnoredVoteRequest } from '#raft/roles/leader-stickiness.ts';
+import type { VoteDenialReason } from '#raft/elections/reports.ts';
+import { withheldVoteReasonOf } from '../analysis/vote-denials.ts';
 import { executeCommand } from '../command-handlers/execution.ts';
 import { rejectIfNotRunning } from '../command-handlers/preconditions.ts';
 import type { CommandInput, CommandName } from '../commands/index.ts';
@@ -88,7 +88,7 @@ export function finishDiskWrites(draft: StepDraft, server: ServerId): void {
 
 export function deliverAndPersist(draft: StepDraft, { id, to }: Envelope): void {
   for (const report of issue(draft, 'deliver', { message: id }).firedRules) {
-    const reason = isIgnoredVoteRequest(report) ? 'hearsLeader' : voteDenialReasonOf(report);
+    const reason = withheldVoteReasonOf(report);
     if (reason !== null) draft.denials.set(to, reason);
   }
   finishDiskWrites(draft, to);
