@@ -148,6 +148,15 @@ describe('the slides of steps', () => {
     expect(texts.at(-1)).toBe('S3 appends x=2 | No other server has x=2 yet.');
   });
 
+  test('tell two restarts as one, unless a server has lost part of its disk', () => {
+    const restarts = (last: string) =>
+      tellStory('elect S1', 'crash S2', 'crash S3', 'restart S2', last).texts.filter((text) =>
+        /^[^|]*restart/.test(text),
+      );
+    expect(restarts('restart S3')).toEqual([expect.stringMatching(/^S2 and S3 restart /)]);
+    expect(restarts('restart S3 losing vote').at(-1)).toMatch(/^S3 restarts .* has lost its vote/);
+  });
+
   test('end with the last step’s result', () => {
     expect(tellStory(...S3_BEHIND, 'restart S3', 'replicate').headings.slice(2)).toEqual([
       'x=1 and x=2 are committed',

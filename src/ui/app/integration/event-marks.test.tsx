@@ -1,5 +1,6 @@
 /** @module-tag slow */
 import { screen } from '@testing-library/react';
+import { greatest } from 'd3';
 import { expect, test } from 'vitest';
 import { writeRunLink } from '#formats/link/writer.ts';
 import { endMoment, shownHistory } from '#history/index.ts';
@@ -69,4 +70,14 @@ test('Step by step shows the timers only before the timeout that is due first', 
   expect(timerCount()).toBe(0);
   await press('ArrowLeft');
   await waitUntil(() => expect(timerCount()).toBe(4));
+});
+
+test('the timers are hidden before a row that forces a later timer’s server to time out', async () => {
+  const steps = [elect(1), replicate(), crash(1)];
+  const { nodes } = shownHistory(playSteps(manualRun(5, { noop: false }), steps)).end;
+  const latest = greatest(nodes.slice(1), ({ electionTimer }) => electionTimer.deadline)!;
+  await openSteps(...steps, timeout(latest.id));
+  await press('ArrowLeft');
+  await waitUntil(() => expect(headline()).toMatch(/S1 crashes/));
+  expect(timerCount()).toBe(0);
 });

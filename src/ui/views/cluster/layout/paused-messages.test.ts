@@ -101,6 +101,23 @@ test('an arrow’s label is never closer to the reply than to the arrow', () => 
   ).toEqual([]);
 });
 
+test('no message’s label covers the arrow’s label', () => {
+  const layout = layOutFiveServers(596, 400);
+  const request = { kind: 'requestVote', from: 1, to: 3, term: 1, isLost: false } as const;
+  const overlaps = cross(IDS, IDS).flatMap(([from, to]) => {
+    if (from === to) return [];
+    const route = routeBetween({ from, to, fate: 'arrive', duplicate: false }, layout)!;
+    const routeDistance = route.length / 2;
+    const message = { id: 1, lane: '', sharedLabelGroup: '', route, routeDistance, labelWidth: LABEL_WIDTH };
+    const { labels, arrow } = layOutPausedMessages([message], request, layout);
+    const label = labels.get(message.id);
+    if (!label || !arrow!.label) return [];
+    return boxesOverlap(messageLabelBox(pointOnRoute(route, label.minDistance), label, LABEL_WIDTH), arrow!.label.box);
+  });
+  expect(overlaps.length).toBeGreaterThanOrEqual(10);
+  expect(overlaps).not.toContain(true);
+});
+
 test('on a phone, an arrow changes its lane only to pass a label', () => {
   const arrows = [360, 390, 420].flatMap((height) => requestsWithReplies(390, height));
   const counts = arrows.flatMap(({ layout, arrow: { message, route } }) => {
