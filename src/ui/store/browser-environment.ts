@@ -23,6 +23,7 @@ export const browserEnvironment: StoreEnvironment = {
   isPageHidden: () => document.hidden,
   onVisibilityChange: (callback) => document.addEventListener('visibilitychange', callback),
   onPageHide: (callback) => window.addEventListener('pagehide', callback),
+  onBeforeUnload: (callback) => window.addEventListener('beforeunload', callback),
   prefersReducedMotion: () => window.matchMedia('(prefers-reduced-motion: reduce)').matches,
   randomSeed: () => crypto.getRandomValues(new Uint32Array(1))[0]!,
   getHash: () => window.location.hash.slice(1),

@@ -20,6 +20,8 @@ export interface StoreEnvironment {
   isPageHidden(): boolean;
   onVisibilityChange(callback: () => void): void;
   onPageHide(callback: () => void): void;
+  /** Fires when a reload or a navigation to another page starts. The user may still cancel it. */
+  onBeforeUnload(callback: () => void): void;
   prefersReducedMotion(): boolean;
   /** Returns a random unsigned 32-bit integer. */
   randomSeed(): number;

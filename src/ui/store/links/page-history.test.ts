@@ -296,6 +296,23 @@ describe('the mode', () => {
     }
   });
 
+  // Chromium forgets the mode if the URL changes between the start of a reload and the server's reply.
+  test.each([
+    ['has not started', 0],
+    ['has just started', 600],
+  ])('is kept by a slow reload, which drops an update of the URL that %s', async (_, milliseconds) => {
+    const { actions, environment } = await openLink('cluster?seed=3');
+    const frame = environment.nextFrame(milliseconds);
+    environment.startLeavingPage();
+    await frame;
+    await environment.advance(600);
+    expect(environment.hash).toBe('cluster?seed=3');
+    // The user has canceled the reload.
+    await actions.command('crash', { server: 1 });
+    await environment.advance(600);
+    await eventually(() => expect(environment.hash).not.toBe('cluster?seed=3'));
+  });
+
   test('of a link depends only on its run, also after a reload', async () => {
     const testStore = await openLink(STEPS);
     await eventually(() => expect(testStore.state()).toMatchObject({ phase: 'ready', isStepByStep: true }));

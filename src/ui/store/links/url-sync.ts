@@ -141,6 +141,12 @@ export function createUrlSync({
       cancelPendingWrite = environment.setTimer(DEBOUNCE_MS, () => void writeUrl());
   });
 
+  /** Chromium forgets the entry's mode if the URL changes while a reload waits for the server. */
+  function dropUnfinishedWrites(): void {
+    cancelPendingWrite();
+    lastWriteId++;
+  }
+
   /** Makes a reload keep the mode. A presentation saves its own place. */
   function recordMode(): void {
     const { isStepByStep, embedded, presenting } = getState();
@@ -442,6 +448,7 @@ export function createUrlSync({
       syncedHash = browserHash = environment.getHash();
       if (isEmptyHash(syncedHash)) openRunHash = syncedHash;
       environment.onHashChange(onHashChange);
+      environment.onBeforeUnload(dropUnfinishedWrites);
       if (isEmptyHash(syncedHash)) return void openDefaultRun(environment.wasEntryStepByStep());
       void openUrl(true);
     },

@@ -38,6 +38,7 @@ export class FakeEnvironment implements StoreEnvironment {
   private timers: { readonly at: number; readonly callback: () => void }[] = [];
   private visibilityListeners: (() => void)[] = [];
   private pageHideListeners: (() => void)[] = [];
+  private beforeUnloadListeners: (() => void)[] = [];
   private hashListeners: (() => void)[] = [];
 
   startWorker = (): FakeWorker<SimulationApi> => {
@@ -60,6 +61,7 @@ export class FakeEnvironment implements StoreEnvironment {
   isPageHidden = (): boolean => this.isHidden;
   onVisibilityChange = (callback: () => void): void => void this.visibilityListeners.push(callback);
   onPageHide = (callback: () => void): void => void this.pageHideListeners.push(callback);
+  onBeforeUnload = (callback: () => void): void => void this.beforeUnloadListeners.push(callback);
   prefersReducedMotion = (): boolean => this.reducedMotion;
   randomSeed = (): number => 4242;
   getHash = (): string => this.hash;
@@ -88,6 +90,10 @@ export class FakeEnvironment implements StoreEnvironment {
   setHidden(hidden: boolean): void {
     this.isHidden = hidden;
     for (const callback of this.visibilityListeners) callback();
+  }
+  /** The page keeps running until the server has sent the next one. */
+  startLeavingPage(): void {
+    for (const callback of this.beforeUnloadListeners) callback();
   }
   closePage(): void {
     for (const callback of this.pageHideListeners) callback();
