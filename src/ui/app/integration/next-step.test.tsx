@@ -111,7 +111,7 @@ test('a cell of the ballot opens its message’s card, and a replaced request is
 test('a waiting message has no raised button, which would compete with the ring around the server that acts', async () => {
   await openSteps();
   await choose(/^S1, /, /^Time out/);
-  const isRaised = (name) => button(name).querySelector('[class*=raised]') !== null;
+  const isRaised = (name: RegExp) => button(name).querySelector('[class*=raised]') !== null;
   expect([/^S1, /, /^RequestVote from S1 to S2/, /^RequestVote from S1 to S5/].map(isRaised)).toEqual([
     true,
     false,

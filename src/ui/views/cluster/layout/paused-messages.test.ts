@@ -1,8 +1,8 @@
 import { cross } from 'd3';
 import { expect, test } from 'vitest';
-import { boxesOverlap, distance, segmentDistanceToBox, segmentIntersectsBox } from '#ui/geometry/plane.ts';
+import { type Box, boxesOverlap, distance, segmentDistanceToBox, segmentIntersectsBox } from '#ui/geometry/plane.ts';
 import { messageLabelBox } from '../geometry/message-labels.ts';
-import { pointOnRoute } from '../geometry/routes.ts';
+import { type MessageRoute, pointOnRoute } from '../geometry/routes.ts';
 import { layOutClusterView } from './cluster-layout.ts';
 import { routeBetween } from './message-routes.ts';
 import { layOutPausedMessages } from './paused-messages.ts';
@@ -10,7 +10,7 @@ import { layOutPausedMessages } from './paused-messages.ts';
 const IDS = [1, 2, 3, 4, 5];
 const LABEL_WIDTH = 80;
 
-const layOutFiveServers = (width, height) =>
+const layOutFiveServers = (width: number, height: number) =>
   layOutClusterView({
     width,
     height,
@@ -79,7 +79,7 @@ test('on a laptop, a reply that has just left keeps its label beside the request
 });
 
 /** Lays out a request between each pair of servers, with its reply on the way back. */
-function requestsWithReplies(width, height) {
+function requestsWithReplies(width: number, height: number) {
   const layout = layOutFiveServers(width, height);
   const pairs = cross(IDS, IDS).filter(([from, to]) => from !== to);
   return pairs.map(([from, to]) => {
@@ -94,10 +94,11 @@ test('an arrow’s label is never closer to the reply than to the arrow', () => 
   const labeled = [460, 490, 596]
     .flatMap((width) => requestsWithReplies(width, 320))
     .filter(({ arrow }) => arrow.label);
-  const gap = (route, box) => segmentDistanceToBox(route.from, pointOnRoute(route, route.length), box);
+  const gap = (route: MessageRoute, box: Box) =>
+    segmentDistanceToBox(route.from, pointOnRoute(route, route.length), box);
   expect(labeled.length).toBeGreaterThanOrEqual(20);
   expect(
-    labeled.filter(({ reply, arrow: { route, label } }) => gap(reply.route, label.box) < gap(route, label.box)),
+    labeled.filter(({ reply, arrow: { route, label } }) => gap(reply.route, label!.box) < gap(route, label!.box)),
   ).toEqual([]);
 });
 
@@ -123,7 +124,7 @@ test('on a phone, an arrow changes its lane only to pass a label', () => {
   const counts = arrows.flatMap(({ layout, arrow: { message, route } }) => {
     const outerRoute = routeBetween({ ...message, fate: 'arrive', duplicate: true }, layout)!;
     const slots = [...layout.labelSlots, ...layout.voteSlots];
-    const crossedCount = (route) =>
+    const crossedCount = (route: MessageRoute) =>
       slots.filter((slot) => segmentIntersectsBox(route.from, pointOnRoute(route, route.length), slot, 5)).length;
     return distance(route.from, outerRoute.from) > 0 ? crossedCount(outerRoute) - crossedCount(route) : [];
   });
