@@ -95,7 +95,7 @@ describe('server labels', () => {
       messages: [{ type: 'RequestVoteResponse', from: 4, to: 3 }],
     });
     expect(labelsOf(scene)).toContain('Follower votedFor: S2 Denied S3: voted for S2');
-    expect(labelsOf(scene)).toContain('Candidate votedFor: S3 Timed out 1 of 5 votes');
+    expect(labelsOf(scene)).toContain('Candidate 1 of 5 votes votedFor: S3 Timed out');
   });
 
   test('say that a leader stepped down, and skip the servers outside the focus', () => {

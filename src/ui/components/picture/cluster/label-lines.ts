@@ -46,13 +46,17 @@ export function serverDetailLines(
   isPictureShort = false,
 ): readonly ClusterLabelLine[] {
   const clockLines = server.clockRate === undefined ? [] : [`Clock at ${server.clockRate}% speed`];
+  const votes = voteLines(scene, server);
+  // The last lines are the first to be left out, and a candidate's count says more than its own votedFor.
+  const hasVotesFirst = scene.focus.fields?.includes('votedFor');
   return [
     ...(scene.serverNotes?.[server.id] ?? []),
+    ...(hasVotesFirst ? votes : []),
     ...fieldLines(scene, server),
     ...actionLines(scene, server, isPictureShort),
     ...timerLines(scene, server),
     ...(server.transferee ? [{ text: `Transferring to S${server.transferee}`, isBold: true }] : []),
-    ...voteLines(scene, server),
+    ...(hasVotesFirst ? [] : votes),
     ...clockLines.map((text) => ({ text, tone: 'danger' as const })),
   ];
 }
