@@ -9,24 +9,33 @@ import { NOTE_LINE_HEIGHT } from './notes.ts';
 import type { StillRoom, StillScale } from './room.ts';
 import { COLUMN_PITCHES, logsWidthWith, MIN_COLUMN_COUNT, NOTE_WIDTHS, usedLaneWidth } from './widths.ts';
 
+const PITCH_BESIDE_FIELDS = 40;
 /** From the usual pitch to the least one that has room for a command such as x=1. */
-const PITCHES = [COLUMN_PITCHES.ample, 47, 40, 33] as const;
+const PITCHES = [COLUMN_PITCHES.ample, 47, PITCH_BESIDE_FIELDS, 33] as const;
 /** The rows leave room for a note below each of them, two remarks and the legend. */
 const ROW_GAP = NOTE_LINE_HEIGHT + 4;
 const OTHER_HEIGHT = HEADER_HEIGHT + 2 * REMARK_HEIGHT + LEGEND_LINE_HEIGHT;
 
-interface StoryRoom extends Pick<StillRoom, 'width' | 'awaits'> {
-  readonly height: number;
+/** What is known of a whole story before its stills are. */
+export interface StoryTraits {
   /** Questions divide a story into parts, which agree on one size more often if none of them makes room for notes. */
-  readonly isWholeStory: boolean;
+  readonly hasQuestions: boolean;
+  /** Set if a slide has more than one field. Two fit only beside narrow entries. */
+  readonly hasSeveralFields: boolean;
 }
 
-export function storyScale(stills: readonly Still[], { width, height, awaits, isWholeStory }: StoryRoom): StillScale {
+type StoryRoom = Pick<StillRoom, 'width' | 'awaits'> & StoryTraits & { readonly height: number };
+
+export function storyScale(stills: readonly Still[], room: StoryRoom): StillScale {
+  const { width, height, awaits, hasQuestions, hasSeveralFields } = room;
   const rowCount = Math.max(...stills.map(({ rows }) => rows.length));
   const freeHeight = Math.floor((height - OTHER_HEIGHT) / rowCount - ROW_GAP);
   const cellHeight = Math.max(TWO_LINE_HEIGHT, Math.min(MAX_CELL_HEIGHTS.narrow, freeHeight));
   const tableRoom = width - usedLaneWidth(stills, 'narrow');
-  const columnPitch = Math.min(...stills.map((still) => pitchFor(still, tableRoom, cellHeight, isWholeStory)));
+  const columnPitch = Math.min(
+    hasSeveralFields ? PITCH_BESIDE_FIELDS : Infinity,
+    ...stills.map((still) => pitchFor(still, tableRoom, cellHeight, !hasQuestions)),
+  );
   const filledCount = Math.max(...stills.map(({ indexes }) => indexes.length));
   const length = Math.max(MIN_COLUMN_COUNT, filledCount + Number(awaits !== undefined));
   const lastColumns = Array.from({ length }, (_, i) => ({

@@ -1,5 +1,6 @@
 /** What a slide's picture knows about its story. A picture of a single moment has none of this. */
 import { createContext, useContext } from 'react';
+import type { StoryTraits } from '#figures/drawing/still/story-scale.ts';
 import { cueAt } from '#figures/film/playhead.ts';
 import type { Scene } from '#scene/types.ts';
 import { type PlayedClip, useIsUnfinished, usePlayhead } from '../clip/playhead.ts';
@@ -13,7 +14,7 @@ export interface SlideSetting {
   /** Set for an answer and its parts. They keep the scale of their question, which is the last slide of `ensemble`. */
   readonly keepsScale?: boolean;
   /** Set for a story. On a phone, all of its slides have entries of one size. */
-  readonly storyKind?: 'plain' | 'withQuestions';
+  readonly story?: StoryTraits;
   /** Set if other slides have a view beside the ring. */
   readonly keepsRoomBesideRing: boolean;
   readonly played?: PlayedClip<Scene> | undefined;

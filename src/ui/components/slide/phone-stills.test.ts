@@ -5,7 +5,7 @@ import { LESSONS } from '#content/lessons/index.ts';
 import { slidesOf } from '#content/lessons/slides.ts';
 import type { Lesson } from '#content/lessons/types.ts';
 import { hasHiddenCommand } from '#figures/drawing/still/log-columns.ts';
-import { illegibleTextsIn, wordsIn } from '#figures/testing/drawn-still.ts';
+import { illegibleTextsIn, wordsIn, wordsOfPart } from '#figures/testing/drawn-still.ts';
 import type { PictureSize } from '#ui/geometry/picture-size.ts';
 import { loadLessonRuns } from '#ui/store/lessons/lesson-runs.ts';
 import { drawScene, type SceneDrawing, STILL_SCALE } from '../picture/still/scene-drawing.ts';
@@ -82,6 +82,18 @@ describe('a story on a phone', { tags: ['slow'] }, () => {
       expect(drawings.at(-1)!.slide.kind).toBe('question');
       expect(new Set(drawings.map(({ drawn, margin }) => Math.round(drawn.lane.ys.get(5)! + margin.y))).size).toBe(1);
       expect(wordsIn(drawings[9]!.drawn.shapes)).toContain('elected');
+    }
+  });
+
+  test('has room for two fields and for notes beside the rows of Figure 8', async () => {
+    const draw = await loadStory({ scenario: 'figure-8' });
+    const { shapes } = draw(SIZES[0]!).find(({ slide }) => slide.headline.startsWith('S1 applies entry 2'))!.drawn;
+    expect(wordsOfPart(shapes, 'field:commitIndex:1')).toMatch(/^2/);
+    expect(wordsOfPart(shapes, 'field:stateMachine:1')).toMatch(/^x=A/);
+    for (const size of SIZES) {
+      const drawings = draw(size);
+      expect(wordsOfPart(drawings[2]!.drawn.shapes, 'notes:1')).toBe('appends x=A');
+      expect(wordsOfPart(drawings[5]!.drawn.shapes, 'notes:3')).toBe('votes for S5');
     }
   });
 

@@ -65,7 +65,10 @@ export function createSlideScenes(
   });
   // A lesson's steps differ in their views and fields, so each is laid out by itself.
   const laidOutWith = (slide: Slide): readonly Slide[] => (isFromScenario ? ensembleOf(lesson, slide) : [slide]);
-  const storyKind = lesson.steps.some(({ question }) => question) ? 'withQuestions' : 'plain';
+  const story = {
+    hasQuestions: lesson.steps.some(({ question }) => question),
+    hasSeveralFields: slides.some((slide) => hasLogs(slide) && (slide.focus.fields?.length ?? 0) > 1),
+  };
   const ensembleEndingAt = fetchOnce((last) => Promise.all(laidOutWith(last).filter(hasLogs).map(fetchSlideScene)));
 
   return {
@@ -77,7 +80,7 @@ export function createSlideScenes(
         fetchSlideScene(slide),
         hasLogs(slide) && !slide.figure ? ensembleEndingAt(laidOutWith(keepsScale ? first : slide).at(-1)!) : [],
       ]);
-      return { ...slideScene, ensemble, keepsScale, ...(isFromScenario && { storyKind }), keepsRoomBesideRing };
+      return { ...slideScene, ensemble, keepsScale, ...(isFromScenario && { story }), keepsRoomBesideRing };
     },
     clipOf: fetchOnce(async (slide) => {
       const previous = slides[slides.indexOf(slide) - 1];

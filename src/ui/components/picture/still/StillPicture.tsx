@@ -27,10 +27,10 @@ export function StillPicture(props: PictureViewProps): ReactNode {
   const { scene, width, height } = props;
   const other = useContext(OtherHalfContext);
   const adapter = useContext(StillAdapterContext);
-  const { ensemble, keepsScale, storyKind } = useContext(SlideContext) ?? {};
+  const { ensemble, keepsScale, story } = useContext(SlideContext) ?? {};
   const drawing = useMemo(
-    () => drawScene(props, other && sceneForView(other, 'logs'), adapter?.adapt, { ensemble, keepsScale, storyKind }),
-    [props, other, adapter, ensemble, keepsScale, storyKind],
+    () => drawScene(props, other && sceneForView(other, 'logs'), adapter?.adapt, { ensemble, keepsScale, story }),
+    [props, other, adapter, ensemble, keepsScale, story],
   );
   const played = usePlayedClip();
   const frames = useMemo(() => played && drawing.framesOf(played.clip), [played, drawing]);

@@ -46,7 +46,7 @@ export interface SceneDrawing {
 /** Changes a scene's still before it is laid out. */
 export type StillAdaptation = (still: Still, scene: Scene) => Still;
 
-type StillSetting = { readonly [Key in 'ensemble' | 'keepsScale' | 'storyKind']?: SlideSetting[Key] | undefined };
+type StillSetting = { readonly [Key in 'ensemble' | 'keepsScale' | 'story']?: SlideSetting[Key] | undefined };
 
 /** A phone's question leaves the rest of a higher box to its answer, which often has more lines below its rows. */
 const MAX_QUESTION_HEIGHT_ON_PHONE = 288;
@@ -54,7 +54,7 @@ const MAX_QUESTION_HEIGHT_ON_PHONE = 288;
 /** Makes and lays out the stills for a view of one size. */
 function createDrafter(
   { width, height }: PictureSize,
-  { ensemble = [], storyKind }: StillSetting,
+  { ensemble = [], story }: StillSetting,
   adapt: StillAdaptation,
   isCompared: boolean,
 ) {
@@ -84,19 +84,14 @@ function createDrafter(
   }
 
   function layoutOf(slideScene: SlideScene, stills = [stillFor(slideScene)]): StillLayout {
-    const keepsStoryScale =
-      storyKind !== undefined && isNarrow && ensemble.length > 0 && hasOnlyLogs(slideScene.scene.focus);
-    const story = keepsStoryScale && {
+    const keepsStoryScale = story && isNarrow && ensemble.length > 0 && hasOnlyLogs(slideScene.scene.focus);
+    const storyRoom = keepsStoryScale && {
       height: room.height,
-      keptScale: sharedScaleOf(
-        ensemble,
-        { ...room, awaits: awaitedBy(ensemble.at(-1)!), isWholeStory: storyKind === 'plain' },
-        stillFor,
-      ),
+      keptScale: sharedScaleOf(ensemble, { ...room, awaits: awaitedBy(ensemble.at(-1)!), ...story }, stillFor),
     };
-    const own = layOutStills(stills, { ...roomFor(slideScene, awaitedBy(slideScene)), ...story });
+    const own = layOutStills(stills, { ...roomFor(slideScene, awaitedBy(slideScene)), ...storyRoom });
     if (ensemble.length < 2) return own;
-    const sharedRoom = { ...roomFor(slideScene, awaitedBy(ensemble.at(-1)!)), ...story };
+    const sharedRoom = { ...roomFor(slideScene, awaitedBy(ensemble.at(-1)!)), ...storyRoom };
     return sharedLayoutOf({ scene: slideScene.scene, still: stills[0]!, own }, ensemble, sharedRoom, stillFor);
   }
 

@@ -50,14 +50,16 @@ export function sharedLayoutOf(
   const shared = { ...layout, coloring: own.coloring };
   const possible = contentsOf(still, own);
   const lost = contentsOf(still, shared).map((count, i) => count < possible[i]!);
-  // A note between two rows could belong to either, so a slide with short logs has its notes beside them.
-  const prefersOwnNotes = room.keptScale && shared.notes.isBelowRow && !own.notes.isBelowRow && own.notes.height > 0;
+  // A note between two rows or in the footer is harder to match with its server than one beside the row.
+  const prefersOwnNotes = room.keptScale && !hasNotesBeside(shared) && hasNotesBeside(own);
   if (!lost.includes(true)) return (prefersOwnNotes && inRowsOf(shared, own, still)) || shared;
   if (!room.keptScale) return own;
   // The notes are the last of the contents. Those in the footer are not lost, so they are no reason to move the rows.
   const saysAsMuch = shared.notes.areInFooter && lost.indexOf(true) === lost.length - 1;
   return inRowsOf(shared, own, still) ?? (saysAsMuch ? shared : own);
 }
+
+const hasNotesBeside = ({ notes }: StillLayout): boolean => !notes.isBelowRow && notes.height > 0;
 
 /** Moves a slide's `own` layout to the rows of the others, if that leaves room for the same notes. */
 function inRowsOf(shared: StillLayout, own: StillLayout, still: Still): StillLayout | null {
