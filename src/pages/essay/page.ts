@@ -1,4 +1,4 @@
-/** Renders "Invent Raft" as an HTML document. `plugin.ts` bundles and runs this file during the build. */
+/** Renders "Invent Raft" as an HTML document. `dev/build/essay.ts` bundles and runs this file. */
 import { ESSAY_TEXT } from '#content/essay/ending.ts';
 import { ESSAY_PATH } from '#content/essay/path.ts';
 import '#design/tokens.css';
