@@ -47,7 +47,7 @@ test('a lecturer presents a real bug in a plan, and makes a task from an example
     await page.keyboard.press('Escape');
   });
 
-  await test.step('an example in the Text tab becomes a task', async () => {
+  await test.step('an example in the text editor becomes a task', async () => {
     await page.goto('./#steps/elect+S1');
     await page.getByRole('button', { name: 'Show text' }).click();
     await button(page, 'Examples').click();

@@ -79,7 +79,9 @@ test('by mouse: finishing a scenario marks it as done, and a variant from anothe
   });
 });
 
-test('a file chosen in Saved scenarios opens in the Text tab, and "New scenario" can be undone', async ({ page }) => {
+test('a file chosen in Saved scenarios opens in the text editor, and "New scenario" can be undone', async ({
+  page,
+}) => {
   const cluster = new ClusterPage(page);
   await page.goto('./#saved-scenarios');
   const chooser = page.waitForEvent('filechooser');

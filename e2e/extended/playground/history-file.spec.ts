@@ -28,7 +28,7 @@ async function dropFile(page: Page, name: string, text: string): Promise<void> {
   );
 }
 
-test('a dropped history is checked and drawn, and a dropped scenario opens in the Text tab', async ({ page }) => {
+test('a dropped history is checked and drawn, and a dropped scenario opens in the text editor', async ({ page }) => {
   await new ClusterPage(page).open();
   const main = page.getByRole('main', { name: 'Your Raft' });
   const verdict = main.getByRole('heading', { level: 3, name: /linearizable/i });

@@ -2,7 +2,7 @@ import { expectAccessible } from '../../support/axe.ts';
 import { StepsPage } from '../../support/steps.ts';
 import { expect, test } from '../../support/test.ts';
 
-test('a story is typed, corrected, clicked on and reloaded in the Text tab', async ({ page }) => {
+test('a story is typed, corrected, clicked on and reloaded in the text editor', async ({ page }) => {
   const steps = new StepsPage(page);
   const editor = page.getByRole('textbox', { name: 'Steps as text' });
   const lines = editor.locator('.cm-line');

@@ -440,7 +440,7 @@ describe('the fields that 1.2.0 added', () => {
     },
   };
 
-  test('a typed story continues in the Text tab, with its warning about an outdated caption', async () => {
+  test('a typed story continues in the text editor, with its warning about an outdated caption', async () => {
     // The run was last stored on the Teach page, which has the backup.
     expect(readStoredRun(JSON.parse(items['raftarium.run']!))).toMatchObject({
       scenario: typedStory,

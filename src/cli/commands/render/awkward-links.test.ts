@@ -178,7 +178,7 @@ describe('Share', () => {
     question: fc.option(fc.record({ text, answers, until: fc.constantFrom('', 'end') }), { freq: 2 }),
   });
   const story = fc.record({
-    // Without names, the author starts in the list of steps instead of the Text tab.
+    // Without names, the author starts in the list of steps instead of the text editor.
     names: fc.constantFrom('', '', 'אב גד הו', '0 1 2', 'node-1 node-2 node-3'),
     isLive: fc.boolean(),
     title: text,

@@ -1,10 +1,10 @@
-// Measures how soon the picture follows a key in the Text tab.
+// Measures how soon the picture follows a key in the text editor.
 import { mergeRowsOfBuilds, withBuilds } from '../harness/app-runner.mjs';
 import { limitRow } from '../harness/limit-row.mjs';
 import { median } from '../harness/median.mjs';
 import { DESKTOP } from './devices.mjs';
 
-export const title = 'The Text tab with 30 steps, from a key until the picture is painted, 1440x900';
+export const title = 'The text editor with 30 steps, from a key until the picture is painted, 1440x900';
 
 const MAX_MS = 100;
 /** The first keys compete with the page's background downloads, and run code that is not compiled yet. */

@@ -33,7 +33,10 @@ void RowSentence.preload();
 const loadTextTab = () => import('#ui/views/step-by-step/text/StoryTextTab.tsx');
 const StoryTextTab = lazyComponent(async () => (await loadTextTab()).StoryTextTab);
 const FileMenu = lazyComponent(async () => (await loadTextTab()).FileMenu);
-const TEXT_TAB = { menu: <FileMenu renderMissing={() => null} />, body: <StoryTextTab missingName="The Text tab" /> };
+const TEXT_TAB = {
+  menu: <FileMenu renderMissing={() => null} />,
+  body: <StoryTextTab missingName="The text editor" />,
+};
 
 const SIDE_PANEL = (
   <div className={styles.sidePanel}>

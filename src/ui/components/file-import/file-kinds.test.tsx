@@ -19,7 +19,7 @@ test('opens the story of a figure that is larger than a scenario file may be', a
   expect(actions.openStoryText).not.toHaveBeenCalled();
 });
 
-test('opens a figure’s invalid story in the Text tab, which shows its problems', async () => {
+test('opens a figure’s invalid story in the text editor, which shows its problems', async () => {
   vi.mocked(actions.openScenarioText).mockResolvedValue([{ line: 1, column: 1, path: '', problem: 'Invalid.' }]);
   await openByKind([figure(storyElement(STORY))]);
   expect(actions.openStoryText).toHaveBeenCalledWith(STORY);

@@ -16,7 +16,7 @@ const LOG_FILE_NAME = /\.(log|out|gz)(\.\d+)?$/i;
 
 /**
  * Opens an exported figure, a backup, a lesson plan, an assignment, a client history or server logs, judging by the first
- * file. Any other file opens in the Text tab, which shows its problems.
+ * file. Any other file opens in the text editor, which shows its problems.
  */
 export async function openByKind(files: readonly File[]): Promise<void> {
   const file = files[0]!;
@@ -37,7 +37,7 @@ export async function openByKind(files: readonly File[]): Promise<void> {
     actions.setPage('teach');
     return;
   }
-  // Only puzzles and quizzes match. An assignment that starts from a run is a scenario file, which the Text tab opens.
+  // Only puzzles and quizzes match. An assignment that starts from a run is a scenario file, which the editor opens.
   if (/"assignment"\s*:\s*"(puzzle|quiz)"/.test(head)) {
     const problem = await (await import('#ui/store/assignments/index.ts')).openAssignmentFile(file);
     if (problem !== '') actions.showNotice(problem);
@@ -68,7 +68,7 @@ async function openStory(file: File): Promise<void> {
   else actions.showNotice(`${file.name} is larger than the 1 MB limit for scenario files.`);
 }
 
-/** Plays the figure's story, unless the user is in the Text tab, or the story has problems that the tab can show. */
+/** Plays the figure's story, unless the user is in the text editor, or the story has problems that it can show. */
 async function openFigure(file: File): Promise<void> {
   const text = await readText(file);
   if (text === null) return;

@@ -203,7 +203,7 @@ export function createLinkResolver({
       }
       case 'steps': {
         const loaded = await scenarios.loadTextRun(link.text);
-        // The Text tab shows each error at its line.
+        // The text editor shows each error at its line.
         const storedRun = 'problems' in loaded ? await loadRunInTextTab(link.text) : loaded;
         return toReaderOrPlayground({ kind: 'run', storedRun, viewState: null, warning: '' }, hash, link.slide);
       }

@@ -24,7 +24,7 @@ export interface StoredRun {
   readonly bookmarks: readonly Bookmark[];
   /** The scenario that the run started as, if any. */
   readonly scenario: OpenScenario | null;
-  /** Whether the run opens in the Text tab. */
+  /** Whether the run opens in the text editor. */
   readonly showsText?: boolean;
   /** With `showsText`, the URL's hash when the run was stored. It describes an older version while the user types. */
   readonly urlHash?: string;

@@ -81,7 +81,7 @@ export function createRunSaving({ store, unsavedRuns, scenarios, savedScenarios 
       if (hasAllNotes && isEditable && keepsContents(scenario, text)) markSaved(saved);
       return { ok: true, saved, previousText: previous ? previous.text : null };
     },
-    /** Saves what the Text tab shows, even if it has errors. This replaces any scenario of that name. */
+    /** Saves what the text editor shows, even if it has errors. This replaces any scenario of that name. */
     async saveShownText(name: string): Promise<RunSaveResult> {
       const { text, isRecording } = store.getState().shownText!;
       const saved = { name: name.trim(), text };

@@ -12,7 +12,7 @@ export interface ScenarioState {
   readonly stepRows: readonly ListedStep[];
   /** The picture of Step by step. It is null while that mode is hidden. */
   readonly stepView: StepView | null;
-  /** Null until the Text tab is open and has its text. */
+  /** Null until the text editor is open and has its text. */
   readonly shownText: ShownText | null;
 }
 

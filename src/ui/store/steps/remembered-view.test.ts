@@ -22,7 +22,7 @@ const expectText = ({ state }: TestStore, text: string): Promise<unknown> =>
 test.each([
   ['scenario-editor', DRAFT],
   ['steps/frobnicate+S1', 'frobnicate S1'],
-])('#%s opens the Text tab, although the space-time diagram was the last view', async (hash, text) => {
+])('#%s opens the text editor, although the space-time diagram was the last view', async (hash, text) => {
   await expectText(await startAfterSpaceTime(hash), text);
 });
 

@@ -1,4 +1,4 @@
-/** Provides the actions of the Text tab, and downloads their code once the tab opens or a run has a typed text. */
+/** Provides the actions of the text editor, and downloads their code once it opens or a run has a typed text. */
 import { loadWhenAvailable } from '#ui/kit/downloads/missing-parts.ts';
 import type { SavedScenario } from '../storage/saved-scenarios.ts';
 import type { State } from '../state.ts';
@@ -20,7 +20,7 @@ export function createStoryTextLoader(dependencies: StoryTextDependencies) {
     load,
     actions: {
       showText: (showsText: boolean): void => store.setState({ ...STEPS_VIEW, showsText, isNotesEditorOpen: false }),
-      /** Opens any text, readable or not, in the Text tab. Without a text, opens a short story to start from. */
+      /** Opens any text, readable or not, in the text editor. Without a text, opens a short story to start from. */
       openStoryText: async (text?: string, savedAs?: SavedScenario): Promise<void> =>
         (await load()).open(text, savedAs),
       typeStoryText: async (text: string, cursorLine: number): Promise<void> => (await load()).type(text, cursorLine),

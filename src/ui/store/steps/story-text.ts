@@ -208,7 +208,7 @@ export function createStoryText(dependencies: StoryTextDependencies) {
   });
   void refresh();
 
-  /** Returns the run of any text, at its end and with the Text tab open. */
+  /** Returns the run of any text, at its end and with the text editor open. */
   async function loadRun(text = STARTER_STORY): Promise<StoredRun> {
     const played = await play(text);
     const [ending] = played.endings;

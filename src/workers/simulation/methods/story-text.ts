@@ -1,4 +1,4 @@
-/** The methods of the Text tab. They load on demand. */
+/** The methods of the text editor. They load on demand. */
 import { SHOW_TOPICS } from '#formats/scenario/show-names.ts';
 import { recordReadableScenario } from '#formats/scenario/file/readable-recorder.ts';
 import { writeScenario } from '#formats/scenario/file/writer.ts';

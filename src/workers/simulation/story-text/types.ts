@@ -6,7 +6,7 @@ import type { PanelChoices, ScenarioResult, StepCaption, StoryStep } from '#form
 import type { ServerNames } from '#formats/server-names.ts';
 import type { Moment, StoredBranches } from '#history/index.ts';
 
-/** Serves the Text tab. A text is a story in the notation, or a scenario's JSON. */
+/** Serves the text editor. A text is a story in the notation, or a scenario's JSON. */
 export interface StoryTextApi {
   /** Plays as much of the text as can be read. This doesn't affect the open run. */
   playStoryText(params: { readonly text: string }): PlayedText;
