@@ -5,6 +5,23 @@ import { expect, test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
+test('a double tap crashes a server that its first tap moves', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.clock.install();
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await expect(cluster.server(3)).toBeVisible();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  const { x, y } = await cluster.centerOf(3);
+  await page.touchscreen.tap(x, y);
+  await expect(page.getByRole('button', { name: /^The panel is half open/ })).toBeAttached();
+  await page.touchscreen.tap(x, y);
+  await page.clock.resume();
+  await expect(cluster.server(3)).toHaveAccessibleName(/down/);
+  await expect(cluster.clock).toHaveText('0.000 s');
+  expect((await cluster.centerOf(3)).y).toBeLessThan(y - 50);
+});
+
 test('a tap selects a server, its card runs its actions, and a long press opens its menu', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open({ seed: 6 });

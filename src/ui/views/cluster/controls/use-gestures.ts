@@ -12,6 +12,7 @@ import { SERVER_CLEARANCE_RADII } from '../geometry/ring.ts';
 import { NO_SERVER } from '#ui/geometry/server-ids.ts';
 import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import type { ClusterViewContent } from '../ClusterLayers.tsx';
+import { catchSecondTap } from './second-tap.ts';
 import { isSelected, targetFromKey, targetKey, type ClusterTarget } from './targets.ts';
 import { clusterText } from '../text.ts';
 
@@ -53,6 +54,8 @@ export function useGestures(input: GestureInput) {
   const press = useRef<Press | null>(null);
   /** Whether to ignore the click event that follows a drag or a long press. */
   const ignoreClick = useRef(false);
+  /** In some versions of Safari, the click event of a tap claims to come from a mouse. */
+  const wasTouched = useRef(false);
   const lastClick = useRef<{ at: Point; target: ClusterTarget | null; usedTool: boolean } | null>(null);
   const { clusterLayout, messages, selection, animator } = input;
   const { pointerTool, partitionSide } = useStoreFields('pointerTool', 'partitionSide');
@@ -115,6 +118,7 @@ export function useGestures(input: GestureInput) {
   const handlers = {
     onPointerDown(event: PointerEvent<HTMLElement>) {
       if (event.isPrimary) ignoreClick.current = false;
+      wasTouched.current = event.pointerType === 'touch';
       if (event.button !== 0 || !event.isPrimary || isControl(event)) return;
       const at = pointerPositionIn(event);
       const topTarget = targetsUnder(at, event)[0] ?? null;
@@ -201,6 +205,8 @@ export function useGestures(input: GestureInput) {
           ? overlappingMessages[(selectedIndex + 1) % overlappingMessages.length]
           : targets[0];
       lastClick.current = { at, target: nextTarget ?? null, usedTool: pointerTool !== 'select' };
+      if (wasTouched.current && pointerTool === 'select' && nextTarget?.kind === 'server')
+        catchSecondTap({ x: event.clientX, y: event.clientY }, () => input.onDefaultAction(nextTarget));
       applyToolTo(nextTarget ?? null);
     },
     onDoubleClick(event: MouseEvent<HTMLElement>) {
