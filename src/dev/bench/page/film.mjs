@@ -20,11 +20,8 @@ export const measure = () =>
       const measured = await measureBuilds(name, PHONE, async (page, { url }) => {
         await page.goto(`${url}#${name}`);
         await page.getByRole('heading', { level: 1 }).tap();
-        // Release 1.4 always shows the scrubber, and has Pause in its bar.
-        if (!(await page.getByRole('slider').isVisible())) {
-          await page.getByRole('button', { name: 'More actions' }).tap();
-          await page.getByRole('menuitem', { name: 'Show slider' }).tap();
-        }
+        await page.getByRole('button', { name: 'More actions' }).tap();
+        await page.getByRole('menuitem', { name: 'Show slider' }).tap();
         await page.waitForTimeout(WARM_UP_MS);
         await throttleCpu(page);
         const clips = [];
@@ -50,8 +47,7 @@ export const measure = () =>
 /** Runs in the page. Presses Next, and returns the wait until the scrubber moves, and the frame times from then until the still. */
 async function playNextClip() {
   const thumb = /** @type {HTMLElement} */ (document.querySelector('[role=slider] > i'));
-  const isPlaying = () =>
-    thumb.closest('[data-has-clip]') !== null || thumb.closest('[role=group]')?.textContent.includes('Pause');
+  const isPlaying = () => thumb.closest('[data-has-clip]') !== null;
   const placeOfThumb = () => thumb.getAnimations()[0]?.currentTime;
   const [pressedAt, place] = [performance.now(), placeOfThumb()];
   document.getElementById('play')?.click();
