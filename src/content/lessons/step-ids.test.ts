@@ -11,7 +11,7 @@ const ALL_LESSONS = [...LESSONS, tour];
 /**
  * By revision, lesson and step id, the `titleOf` each step that is new or has a new title. Revision 1 has every step of
  * c5dc288, 9dcba91c, 28ec8f70 and f075d518, with its last title. Revision 2 is bc8abee12, 3 is version 1.1, 4 is 1.2
- * and 1.3, and 5 is 1.4.
+ * and 1.3, and 5 is 1.4 and 1.5.
  */
 const RELEASED_TITLES = JSON.parse(releasedTitlesJson) as Record<string, Record<string, Record<string, string>>>;
 const REVISIONS = Object.keys(RELEASED_TITLES).map(Number);

@@ -592,6 +592,40 @@ describe('the fields that 1.4.0 added', () => {
   });
 });
 
+describe('the fields that 1.5.0 added', () => {
+  const release = RELEASES['./testing/releases/1.5.0.json']!;
+  const items = release.localStorage;
+  const example = { title: 'An example with a caption', panels: { hasTurningPoints: true } };
+
+  test('a run continues with a caption among its turning points', async () => {
+    const { actions, state } = await startWith(storageOf(items));
+    actions.continuePreviousRun();
+    await eventually(() => expect(state().scenario).toMatchObject(example));
+  });
+
+  test.each([
+    example,
+    { title: 'A checked story', figureContent: { checked: [{ subjects: { variables: ['commitIndex'] } }] } },
+    { title: 'A live run' },
+  ])('the saved scenario “$title” opens as it was saved', async (scenario) => {
+    const { actions, state } = await startWith(storageOf(items));
+    const savedScenarios = await actions.fetchSavedScenarios();
+    await actions.openScenarioText(savedScenarios.find(({ name }) => name === scenario.title)!.text);
+    await eventually(() => expect(state().scenario).toMatchObject(scenario));
+  });
+
+  test('a presentation returns to the same turning point of a live run’s link', async () => {
+    const { state } = await startTestStore((environment) => {
+      environment.hash = '1AAA6BNz-izbUMdcx1TGAQiVDSwMLU6NEIyWdaJCosaGOiZGhuaVZbCwA?slide=1';
+      environment.presentation.savedPosition = release.sessionStorage['raftarium.place']!;
+    });
+    await eventually(() => {
+      const { lesson, position } = state().lesson!;
+      expect(slideAt(lesson, position).headline).toBe('The leader S2 crashes');
+    });
+  });
+});
+
 test('an unsaved run that was stored under two ids is listed once, and can be discarded', async () => {
   const { actions } = await startWith(storageOf(RELEASES['./testing/releases/1.2.0.json']!.localStorage));
   const listCopies = async () =>
@@ -603,7 +637,15 @@ test('an unsaved run that was stored under two ids is listed once, and can be di
 });
 
 // A sample is named after its commit or its version. 1.3.0 is 3bd09b80c.
-test.each(['c5dc288', '9dcba91c', '28ec8f70', 'f075d518', 'bc8abee12', '2cdb12ebc', '43cebf0b5', '1.3.0', '1.4.0'])(
-  'the release %s has a sample',
-  (name) => expect(Object.keys(RELEASES)).toContain(`./testing/releases/${name}.json`),
-);
+test.each([
+  'c5dc288',
+  '9dcba91c',
+  '28ec8f70',
+  'f075d518',
+  'bc8abee12',
+  '2cdb12ebc',
+  '43cebf0b5',
+  '1.3.0',
+  '1.4.0',
+  '1.5.0',
+])('the release %s has a sample', (name) => expect(Object.keys(RELEASES)).toContain(`./testing/releases/${name}.json`));
