@@ -57,7 +57,8 @@ export const clusterText = {
   replicas: (index: number, count: number, voterCount: number) => [
     `entry ${index}: ${count} of ${voterCount} replicas`,
     `${count} of ${voterCount} replicas`,
-    `${count} of ${voterCount}`,
+    // A bare fraction would look like a new leader's votes.
+    pluralize(count, 'replica', 'replicas'),
   ],
   awaitsReplies: (index: number) => [`needs replies for entry ${index}`, 'waiting for replies', 'needs replies'],
   needsOwnEntry: ['needs an entry from its term', 'needs a new entry', 'needs an entry'],

@@ -7,6 +7,9 @@ import { type ClusterViewLayout, serverClearance, timerRingRadius } from '../lay
 import type { ClusterAnimator } from '../layout/animator.ts';
 import styles from './servers.module.css';
 
+/** With its stroke, the ring ends where a label may begin. */
+const MAX_EVENT_RING_RADII = SERVER_CLEARANCE_RADII - 0.1;
+
 interface ServerShapeProps {
   readonly id: number;
   readonly x: number;
@@ -118,8 +121,7 @@ export const ServerBackdrop = memo(function ServerBackdrop(props: ServerBackdrop
         <circle
           className={styles.event}
           data-draws={`event-server:${id}`}
-          cy={highlightY}
-          r={Math.min(highlightRadius, SERVER_CLEARANCE_RADII * serverRadius)}
+          r={Math.min(highlightRadius, MAX_EVENT_RING_RADII * serverRadius)}
         />
       )}
       {highlight !== 'none' && (

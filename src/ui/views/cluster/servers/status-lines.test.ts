@@ -31,6 +31,13 @@ test('each server in a partitioned cluster gets the right status line', () => {
   ]);
 });
 
+test('even the shortest form of a leader’s replication progress says what it counts', () => {
+  const leader = makeServer(1, { role: 'leader', matchIndex: [0, 5, 5, 5, 5, 5], lastIndex: 6 });
+  expect(serverStatusLines(leader, connectedCluster(leader, makeServer(2, { lastIndex: 6 })))[0].at(-1)).toBe(
+    '2 replicas',
+  );
+});
+
 test('a leader shows its commitIndex, or the replication progress of its next entry', () => {
   const leader = { role: 'leader', matchIndex: [0, 5, 5, 5, 5, 5] } as const;
   expect(line(1, connectedCluster(makeServer(1, leader)))).toBe('commitIndex 5');
