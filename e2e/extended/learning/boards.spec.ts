@@ -1,4 +1,5 @@
 import type { Locator, Page } from 'playwright/test';
+import { boxesOverlap } from '#ui/geometry/plane.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { Presentation } from '../../support/presentation.ts';
 import { expect, test } from '../../support/test.ts';
@@ -151,24 +152,25 @@ test('a shared solution stays hidden until the student chooses to watch it', asy
   await expectAccessible(page);
 });
 
-test('a task keeps its logs and its directions in view after a move', async ({ page }) => {
+async function timeOutS1InLogMatching(page: Page): Promise<void> {
   await page.goto('./#lesson/log-matching');
   await button(page, /^S1\b/).first().click();
   await move(page, /^Time out/).click();
+}
 
-  await test.step('a server’s card covers no entry', async () => {
-    await button(page, /^S2\b/).first().click();
-    const card = await edgesOf(page.getByRole('menu', { name: 'S2' }));
-    const entries = await Promise.all((await page.locator('[data-draws^="entry:"]').all()).map(edgesOf));
-    expect(entries).toHaveLength(3);
-    const isCovered = ({ left, right, top, bottom }: typeof card): boolean =>
-      left < card.right && right > card.left && top < card.bottom && bottom > card.top;
-    expect(entries.filter(isCovered)).toEqual([]);
-    await page.keyboard.press('Escape');
-  });
+test('after a move, a server’s card covers no entry', async ({ page }) => {
+  await timeOutS1InLogMatching(page);
+  await button(page, /^S2\b/).first().click();
+  const card = await edgesOf(page.getByRole('menu', { name: 'S2' }));
+  const entries = await Promise.all((await page.locator('[data-draws^="entry:"]').all()).map(edgesOf));
+  expect(entries).toHaveLength(3);
+  expect(entries.filter((entry) => boxesOverlap(entry, card))).toEqual([]);
+});
 
-  await test.step('a short phone shows the whole of the directions', async () => {
-    await page.setViewportSize({ width: 390, height: 664 });
-    await expect(textOf(page).getByText(/^Your turn/)).toBeInViewport({ ratio: 1 });
-  });
+test('after a move, a short phone shows the whole of the directions', async ({ page }) => {
+  // The text keeps the height that it had before the move, so the window must have its size from the start.
+  await page.setViewportSize({ width: 390, height: 664 });
+  await timeOutS1InLogMatching(page);
+  await expect(textOf(page).getByText(/^Move 1/)).toBeVisible();
+  await expect(textOf(page).getByText(/^Your turn/)).toBeInViewport({ ratio: 1 });
 });
