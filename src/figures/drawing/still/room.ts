@@ -4,7 +4,7 @@ import type { LogColumn } from './log-columns.ts';
 
 /** A still of this width has its legend on one line, and usually its notes beside the rows. */
 export const WIDE_WIDTH = 500;
-export const MAX_PHONE_HEIGHT = 350;
+const MAX_PHONE_HEIGHT = 350;
 
 export interface StillRoom {
   readonly width: number;
@@ -40,7 +40,7 @@ export type LayoutKind = 'wide' | 'narrow' | 'phone' | 'widePanel' | 'narrowPane
 /** What `layOutStills` passes down. A panel's height is infinite. */
 export type LayoutRoom = StillRoom & { readonly kind: LayoutKind; readonly height: number };
 
-export function layoutKindOf({ width, height }: StillRoom): LayoutKind {
+export function layoutKindOf({ width, height }: Pick<StillRoom, 'width' | 'height'>): LayoutKind {
   if (width >= WIDE_WIDTH) return height === undefined ? 'widePanel' : 'wide';
   return height === undefined ? 'narrowPanel' : height <= MAX_PHONE_HEIGHT ? 'phone' : 'narrow';
 }

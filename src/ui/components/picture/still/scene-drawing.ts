@@ -7,7 +7,7 @@ import { REMARK_HEIGHT } from '#figures/drawing/still/footer.ts';
 import { HEADER_HEIGHT, MIN_PITCH } from '#figures/drawing/still/heights.ts';
 import { heightOfLayout, layOutStills, type StillLayout } from '#figures/drawing/still/layout.ts';
 import type { LogColumn } from '#figures/drawing/still/log-columns.ts';
-import { MAX_PHONE_HEIGHT, type StillRoom, WIDE_WIDTH } from '#figures/drawing/still/room.ts';
+import { layoutKindOf, type StillRoom, WIDE_WIDTH } from '#figures/drawing/still/room.ts';
 import { LANE_WIDTHS } from '#figures/drawing/still/widths.ts';
 import type { Clip } from '#figures/film/types.ts';
 import { describeStill } from '#figures/still/description.ts';
@@ -71,7 +71,7 @@ function createDrafter(
     withShownNames(unnamedStillOf({ ...slideScene, scene: sceneForView(slideScene.scene, 'logs') }));
 
   function roomFor({ scene }: SlideScene, awaits: StillRoom['awaits']): StillRoom {
-    const isOnPhone = isNarrow && room.height <= MAX_PHONE_HEIGHT;
+    const isOnPhone = layoutKindOf(room) === 'phone';
     return {
       width: room.width,
       height: awaits === 'answer' && isOnPhone ? Math.min(room.height, MAX_QUESTION_HEIGHT_ON_PHONE) : room.height,
