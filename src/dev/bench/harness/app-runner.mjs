@@ -25,13 +25,62 @@ import { showProgress } from './progress.mjs';
  */
 
 /**
- * Builds the app, and keeps its server and the browser running until `use` has finished.
+ * Like `MeasureBuilds`, but each build keeps one page for all measurements.
+ * @typedef {<T>(
+ *   name: string,
+ *   measure: (page: import('playwright').Page, site: Site) => Promise<T>,
+ * ) => Promise<{ own: T, other: T | undefined }>} MeasurePages
+ */
+
+/**
  * @template T
  * @param {string | undefined} otherBuild
  * @param {(measureBuilds: MeasureBuilds) => Promise<T>} use
  * @returns {Promise<T>}
  */
-export async function withBuilds(otherBuild, use) {
+export const withBuilds = (otherBuild, use) =>
+  withSites(otherBuild, (browser, onEachSite) =>
+    use((name, device, measure) =>
+      onEachSite(name, async (site) => {
+        const page = await openPage(browser, device);
+        const result = await measure(page, site);
+        await page.close();
+        return result;
+      }),
+    ),
+  );
+
+/**
+ * For short measurements in a page that takes long to prepare, during which the machine's load may change.
+ * @template T
+ * @param {string | undefined} otherBuild
+ * @param {import('playwright').BrowserContextOptions} device
+ * @param {(measurePages: MeasurePages) => Promise<T>} use
+ * @returns {Promise<T>}
+ */
+export const withOpenPages = (otherBuild, device, use) =>
+  withSites(otherBuild, async (browser, onEachSite) => {
+    const { own, other = own } = await onEachSite('Opening a page', () => openPage(browser, device));
+    return use((name, measure) => onEachSite(name, (site) => measure(site.isOwn ? own : other, site)));
+  });
+
+/** @param {import('playwright').Browser} browser @param {import('playwright').BrowserContextOptions} device */
+async function openPage(browser, device) {
+  const page = await browser.newPage(device);
+  page.setDefaultTimeout(SHORT_WAIT_MS);
+  return page;
+}
+
+/** @typedef {<T>(name: string, measure: (site: Site) => Promise<T>) => Promise<{ own: T, other: T | undefined }>} OnEachSite */
+
+/**
+ * Builds the app, and keeps its server and the browser running until `use` has finished.
+ * @template T
+ * @param {string | undefined} otherBuild
+ * @param {(browser: import('playwright').Browser, onEachSite: OnEachSite) => Promise<T>} use
+ * @returns {Promise<T>}
+ */
+async function withSites(otherBuild, use) {
   showProgress('Building the app');
   await withTimeout(LONG_WAIT_MS, 'the app to build', buildSite());
   const ownSite = { ...(await serveSite(`${repositoryRoot}/dist`)), isOwn: true };
@@ -39,16 +88,12 @@ export async function withBuilds(otherBuild, use) {
   const browser = await launchChromium();
   let pairCount = 0;
   try {
-    return await use(async (name, device, measure) => {
+    return await use(browser, async (name, measure) => {
       /** @param {Site} site @param {string} step */
-      async function measureSite(site, step) {
+      function measureSite(site, step) {
         showProgress(step);
-        const page = await browser.newPage(device);
-        page.setDefaultTimeout(SHORT_WAIT_MS);
         site.responseSizes.length = 0;
-        const result = await withTimeout(3 * SHORT_WAIT_MS, `the measurement “${step}”`, measure(page, site));
-        await page.close();
-        return result;
+        return withTimeout(3 * SHORT_WAIT_MS, `the measurement “${step}”`, measure(site));
       }
       const measureOwn = () => measureSite(ownSite, name);
       const measureOther = async () => otherSite && measureSite(otherSite, `${name} (other build)`);

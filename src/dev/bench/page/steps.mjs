@@ -1,7 +1,6 @@
 // Measures how soon Step by step shows a new step when its list is long.
-import { mergeRowsOfBuilds, withBuilds } from '../harness/app-runner.mjs';
-import { limitRow } from '../harness/limit-row.mjs';
-import { median } from '../harness/median.mjs';
+import { withOpenPages } from '../harness/app-runner.mjs';
+import { medianRow } from '../harness/median-row.mjs';
 import { DESKTOP, throttleCpu } from './devices.mjs';
 
 export const title = 'Step by step with 100 steps, from a click until the cluster, logs and list are painted, 1440x900';
@@ -46,22 +45,27 @@ const CASES = [
 ];
 
 /** @param {import('../harness/options.mjs').BenchOptions} options */
-export const measure = ({ otherBuild, rounds }) =>
-  withBuilds(otherBuild, async (measureBuilds) => {
-    const rows = [];
-    for (const { name, isThrottled, maxMs } of SPEEDS)
-      for (const reducedMotion of /** @type {const} */ (['no-preference', 'reduce'])) {
-        const cases = CASES.filter(({ sendsMessages = false }) => sendsMessages === (reducedMotion === 'reduce'));
-        const rowsByBuild = await measureBuilds(name, { ...DESKTOP, reducedMotion }, async (page, { url }) => {
-          await buildList(page, url);
-          if (isThrottled) await throttleCpu(page);
-          const medians = await timeCases(page, cases, rounds);
-          return medians.map((ms, i) => limitRow(`${cases[i]?.name}, ${name}`, ms, maxMs, ' ms'));
-        });
-        rows.push(...mergeRowsOfBuilds(rowsByBuild));
+export async function measure({ otherBuild, rounds }) {
+  /** @type {import('../harness/row.d.ts').BenchRow[]} */
+  const rows = [];
+  // The app reads this preference only when it starts.
+  for (const reducedMotion of /** @type {const} */ (['no-preference', 'reduce']))
+    await withOpenPages(otherBuild, { ...DESKTOP, reducedMotion }, async (measurePages) => {
+      const cases = CASES.filter(({ sendsMessages = false }) => sendsMessages === (reducedMotion === 'reduce'));
+      await measurePages('Building the list', (page, { url }) => buildList(page, url));
+      for (const { name, isThrottled, maxMs } of SPEEDS) {
+        if (isThrottled) await measurePages(name, throttleCpu);
+        for (const stepCase of cases) {
+          const metric = `${stepCase.name}, ${name}`;
+          const pairs = [];
+          for (let round = 0; round < rounds; round++)
+            pairs.push(await measurePages(metric, (page) => timeCase(page, stepCase)));
+          rows.push(medianRow(metric, ' ms', pairs, Number, { max: maxMs }));
+        }
       }
-    return rows;
-  });
+    });
+  return rows;
+}
 
 /**
  * Elects S1, and then writes and replicates in turn. The last step is a write, so Replicate has work to do.
@@ -78,26 +82,19 @@ async function buildList(page, url) {
 }
 
 /**
- * Returns the median of each case. Undo restores the list after each click.
- * @param {Page} page @param {readonly StepCase[]} cases @param {number} rounds
+ * Undo restores the list after the click.
+ * @param {Page} page @param {StepCase} stepCase
  */
-async function timeCases(page, cases, rounds) {
-  const medians = [];
-  for (const { afterRow = STEP_COUNT, findButton } of cases) {
-    const times = [];
-    for (let round = 0; round < rounds; round++) {
-      await rowsOf(page)
-        .nth(afterRow - 1)
-        .click();
-      await waitForRows(page, STEP_COUNT);
-      times.push(await (await findButton(page)).evaluate(timeClick));
-      await waitForRows(page, STEP_COUNT + 1);
-      await page.keyboard.press('ControlOrMeta+Z');
-      await waitForRows(page, STEP_COUNT);
-    }
-    medians.push(median(times));
-  }
-  return medians;
+async function timeCase(page, { afterRow = STEP_COUNT, findButton }) {
+  await rowsOf(page)
+    .nth(afterRow - 1)
+    .click();
+  await waitForRows(page, STEP_COUNT);
+  const ms = await (await findButton(page)).evaluate(timeClick);
+  await waitForRows(page, STEP_COUNT + 1);
+  await page.keyboard.press('ControlOrMeta+Z');
+  await waitForRows(page, STEP_COUNT);
+  return ms;
 }
 
 /**
