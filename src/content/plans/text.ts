@@ -11,7 +11,8 @@ export const planContentText = {
   unavailableItem: 'Unavailable item',
   unknown: (what: 'lesson' | 'scenario' | 'quiz question' | 'ready-made plan' | 'level', id: string) =>
     `This version of Raftarium has no ${what} named “${shorten(id)}”.`,
-  invalidScenario: 'This scenario cannot be simulated. To see its errors, open it under “Show text” in Step by step.',
+  invalidScenario:
+    'This scenario cannot be simulated. To see its errors, choose “Show text” in Step by step, and open it there.',
   nothingToPresent: 'This plan has no slides. Add a lesson, a scenario or a question.',
   allStepsSkipped: 'Every step of this item is skipped.',
   noCorrectAnswer:

@@ -117,7 +117,7 @@ export function createDeferredSlices(dependencies: DeferredSliceDependencies) {
     ...createSharing({ ...dependencies, writeRunHash }),
   } satisfies Record<string, DeferrableAction>;
   /** Without a text, it has the draft of the page that `#scenario-editor` once was. The draft itself never changes. */
-  const loadRunInTextTab = async (text?: string): Promise<StoredRun> =>
+  const loadRunInEditor = async (text?: string): Promise<StoredRun> =>
     (await storyText.load()).loadRun(text ?? ((await savedScenarios.fetchDraft()) || undefined));
-  return { actions, scenarios, lessons, loadReader, writeRunHash, loadRunInTextTab };
+  return { actions, scenarios, lessons, loadReader, writeRunHash, loadRunInEditor };
 }

@@ -30,12 +30,12 @@ import { RowSentence } from '#ui/views/step-by-step/list/generated-text.ts';
 // The first step's row then appears with its sentence.
 void RowSentence.preload();
 
-const loadTextTab = () => import('#ui/views/step-by-step/text/StoryTextTab.tsx');
-const StoryTextTab = lazyComponent(async () => (await loadTextTab()).StoryTextTab);
-const FileMenu = lazyComponent(async () => (await loadTextTab()).FileMenu);
-const TEXT_TAB = {
+const loadTextPane = () => import('#ui/views/step-by-step/text/StoryTextPane.tsx');
+const StoryTextPane = lazyComponent(async () => (await loadTextPane()).StoryTextPane);
+const FileMenu = lazyComponent(async () => (await loadTextPane()).FileMenu);
+const TEXT_PANE = {
   menu: <FileMenu renderMissing={() => null} />,
-  body: <StoryTextTab missingName="The text editor" />,
+  body: <StoryTextPane missingName="The text editor" />,
 };
 
 const SIDE_PANEL = (
@@ -92,7 +92,7 @@ export function StepsLayout(): ReactNode {
   const showsList = !isSheet || (wantsList ?? needsList);
   const hasOpenSheet = isSheet && (showsList || hasSidePanel);
   const list = useMemo(
-    () => <StepsPanel textTab={TEXT_TAB} onHide={isSheet ? () => setWantsList(false) : undefined} />,
+    () => <StepsPanel textPane={TEXT_PANE} onHide={isSheet ? () => setWantsList(false) : undefined} />,
     [isSheet],
   );
   const showsOneView = hasOpenSheet && layout === 'phone' && !choice;

@@ -67,7 +67,7 @@ interface Dependencies {
   readonly scenarios: Pick<Scenarios, 'loadRun' | 'loadTextRun'>;
   readonly lessons: Pick<LessonPlayer, 'openAt' | 'openLinkedLesson'>;
   readonly loadReader: () => Promise<StoryReader>;
-  readonly loadRunInTextTab: (text?: string) => Promise<StoredRun>;
+  readonly loadRunInEditor: (text?: string) => Promise<StoredRun>;
 }
 
 type RunTarget = Extract<LinkTarget, { kind: 'run' }>;
@@ -84,7 +84,7 @@ export function createLinkResolver({
   scenarios,
   lessons,
   loadReader,
-  loadRunInTextTab,
+  loadRunInEditor,
 }: Dependencies): LinkResolver {
   function toLessonTarget(lesson: Lesson): LinkTarget {
     const link = environment.getHash();
@@ -183,7 +183,7 @@ export function createLinkResolver({
       }
       case 'page':
         if (link.page === 'editor')
-          return { kind: 'run', storedRun: await loadRunInTextTab(), viewState: null, warning: '' };
+          return { kind: 'run', storedRun: await loadRunInEditor(), viewState: null, warning: '' };
         return environment.isEmbeddedPage() && link.page !== 'assignment' && isTaskLink(link)
           ? resolveEmbeddedTask(link)
           : resolvePageLink(link.page, link);
@@ -204,7 +204,7 @@ export function createLinkResolver({
       case 'steps': {
         const loaded = await scenarios.loadTextRun(link.text);
         // The text editor shows each error at its line.
-        const storedRun = 'problems' in loaded ? await loadRunInTextTab(link.text) : loaded;
+        const storedRun = 'problems' in loaded ? await loadRunInEditor(link.text) : loaded;
         return toReaderOrPlayground({ kind: 'run', storedRun, viewState: null, warning: '' }, hash, link.slide);
       }
       case 'scenario':

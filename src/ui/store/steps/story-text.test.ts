@@ -82,7 +82,7 @@ describe('typing', () => {
     expect(stepsOf(page)).toHaveLength(3);
   });
 
-  test('accepts JSON with another clock, and stays in the tab', async () => {
+  test('accepts JSON with another clock, and stays in the editor', async () => {
     const page = await open(STORY);
     await type(page, '');
     expect(problemsOf(page)).toEqual([]);
@@ -227,7 +227,7 @@ describe('unfinished text', () => {
     expect(page.state().replacedRun?.scenario?.typedText).toBe(UNREADABLE);
   });
 
-  test('is saved whole from the tab, and Share’s recording of its beginning doesn’t overwrite that', async () => {
+  test('is saved whole from the editor, and Share’s recording of its beginning doesn’t overwrite that', async () => {
     const page = await open(STORY);
     const text = `${STORY}\ncr`;
     await type(page, text);

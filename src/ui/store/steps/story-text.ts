@@ -161,7 +161,7 @@ export function createStoryText(dependencies: StoryTextDependencies) {
     return continuesUpdate ? lastUpdate!.typed : (typedText ?? text);
   }
 
-  /** Brings the typed text, and what the tab shows, up to date with the run. */
+  /** Brings the typed text, and what the editor shows, up to date with the run. */
   async function refresh(): Promise<void> {
     const state = getState();
     const { run, scenario, branch, lesson, shownText } = state;
@@ -274,6 +274,6 @@ function toTypedRun(played: PlayedText, ending: TextEnding, line: number): Store
   // A scenario's own text plays its first ending.
   const stored = toEndingRun(ending, { name: '', title, goal, text: ending === endings[0] ? beginning : '' });
   const { events, now } = momentAt(ending, line);
-  // The tab shows the notice about another version, which would otherwise reappear with every key.
+  // The editor shows the notice about another version, which would otherwise reappear with every key.
   return { ...stored, run: { ...stored.run, simulatorVersion: SIMULATOR_VERSION }, at: now, events };
 }

@@ -16,13 +16,13 @@ import { listText, storyText } from './text.ts';
 import { TitleField } from './TitleField.tsx';
 
 interface Props {
-  readonly textTab: { readonly menu: ReactNode; readonly body: ReactNode };
+  readonly textPane: { readonly menu: ReactNode; readonly body: ReactNode };
   /** Set for a bottom sheet. */
   readonly onHide?: (() => void) | undefined;
 }
 
 /** The steps in Step by step, as a list or as text. */
-export function StepsPanel({ textTab, onHide }: Props): ReactNode {
+export function StepsPanel({ textPane, onHide }: Props): ReactNode {
   // The form for a caption is in the list.
   const showsText = useStore((state) => state.showsText && !state.isNotesEditorOpen);
   // A student's work must keep the task's start.
@@ -49,7 +49,7 @@ export function StepsPanel({ textTab, onHide }: Props): ReactNode {
             <SiteLink className={styles.help} href="manual/stories.html">
               {listText.howToWrite}
             </SiteLink>
-            {textTab.menu}
+            {textPane.menu}
           </>
         ) : (
           hasText && <TitleField />
@@ -61,7 +61,7 @@ export function StepsPanel({ textTab, onHide }: Props): ReactNode {
         )}
       </div>
       {showsText ? (
-        <div className={styles.text}>{textTab.body}</div>
+        <div className={styles.text}>{textPane.body}</div>
       ) : (
         <div className={styles.scroll}>
           {showsGoal && <StoryHeading />}

@@ -4,15 +4,15 @@ import { findSourceLines } from '#formats/scenario/notation/source/source-lines.
 import { Button } from '#ui/kit/controls/index.ts';
 import { asTyped } from '#ui/kit/jsx/shown-text.ts';
 import { actions } from '#ui/store/index.ts';
-import styles from './StoryTextTab.module.css';
-import { tabText } from './text.ts';
+import styles from './StoryTextPane.module.css';
+import { paneText } from './text.ts';
 
 const textOf = ({ code }: StoryBlock): string => `${code.join('\n')}\n`;
 
 function labelOf(block: StoryBlock): string {
   const lines = findSourceLines(textOf(block));
   const title = 'problem' in lines ? undefined : lines.find(({ field }) => field === 'title')?.text;
-  const name = block.name || tabText.unnamedBlock(block.id);
+  const name = block.name || paneText.unnamedBlock(block.id);
   return title ? `${name}: ${title}` : name;
 }
 
@@ -28,8 +28,8 @@ export function BlockChoice({ blocks, onChoose }: Props): ReactNode {
     void actions.openStoryText(textOf(block));
   }
   return (
-    <div className={styles.blocks} role="group" aria-label={tabText.blocks}>
-      <p role="alert">{tabText.chooseBlock}</p>
+    <div className={styles.blocks} role="group" aria-label={paneText.blocks}>
+      <p role="alert">{paneText.chooseBlock}</p>
       {blocks.map((block) => (
         <Button key={block.start} onClick={() => open(block)}>
           {asTyped(labelOf(block))}

@@ -12,8 +12,8 @@ import { useMenu } from '#ui/kit/controls/use-menu.tsx';
 import { markInitialFocus } from '#ui/kit/focus/initial-focus.ts';
 import { actions, useStore } from '#ui/store/index.ts';
 import type { RunSaveResult } from '#ui/store/scenarios/run-saving.ts';
-import styles from './StoryTextTab.module.css';
-import { tabText } from './text.ts';
+import styles from './StoryTextPane.module.css';
+import { paneText } from './text.ts';
 
 /** Unlike Share, this keeps a text that has errors as it is. */
 function download(): void {
@@ -22,33 +22,38 @@ function download(): void {
   const [extension, type] = isNotation(text) ? ['raft', 'text/plain'] : ['json', 'application/json'];
   const name = `${slugify(scenario?.title ?? '') || 'story'}.${extension}`;
   saveFile(new Blob([text], { type }), name);
-  actions.showNotice(tabText.downloaded(name));
+  actions.showNotice(paneText.downloaded(name));
 }
 
 export function FileMenu(): ReactNode {
   const input = useRef<HTMLInputElement>(null);
   const [isSaving, setSaving] = useState(false);
-  const { buttonProps, menu } = useMenu(tabText.fileMenu, [
-    { label: tabText.newStory, run: () => void actions.openStoryText() },
-    { label: tabText.open, run: () => input.current!.click() },
-    { label: tabText.save, run: () => setSaving(true) },
-    { label: tabText.download, run: download },
+  const { buttonProps, menu } = useMenu(paneText.fileMenu, [
+    { label: paneText.newStory, run: () => void actions.openStoryText() },
+    { label: paneText.open, run: () => input.current!.click() },
+    { label: paneText.save, run: () => setSaving(true) },
+    { label: paneText.download, run: download },
   ]);
   const examples = useMenu(
-    tabText.examplesMenu,
+    paneText.examplesMenu,
     REAL_BUGS.map(({ title, text }) => ({ label: title, run: () => void actions.openStoryText(text) })),
   );
   return (
     <>
       <Button {...examples.buttonProps} variant="quiet">
-        {tabText.examples}
+        {paneText.examples}
       </Button>
       {examples.menu}
-      <IconButton {...buttonProps} label={tabText.fileMenu} variant="quiet">
+      <IconButton {...buttonProps} label={paneText.fileMenu} variant="quiet">
         <icons.Dots />
       </IconButton>
       {menu}
-      <FileInput ref={input} label={tabText.open} accept={ACCEPTED_TYPES} onChoose={(files) => void openFiles(files)} />
+      <FileInput
+        ref={input}
+        label={paneText.open}
+        accept={ACCEPTED_TYPES}
+        onChoose={(files) => void openFiles(files)}
+      />
       {isSaving && <SaveDialog onClose={() => setSaving(false)} />}
     </>
   );
@@ -61,10 +66,10 @@ function SaveDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
   const [saved] = useAsyncResult(actions.fetchSavedScenarios);
   const replacesOther = name.trim() !== scenario?.savedAs?.name && saved?.some((other) => other.name === name.trim());
   return (
-    <Dialog title={tabText.saveTitle} onClose={onClose}>
+    <Dialog title={paneText.saveTitle} onClose={onClose}>
       <form className={styles.saveForm} action={() => void actions.saveShownText(name).then(setResult)}>
         <label>
-          {tabText.name}
+          {paneText.name}
           <input
             ref={markInitialFocus}
             autoComplete="off"
@@ -73,7 +78,7 @@ function SaveDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
           />
         </label>
         <Button variant="primary" type="submit">
-          {replacesOther ? tabText.replaceButton : tabText.saveButton}
+          {replacesOther ? paneText.replaceButton : paneText.saveButton}
         </Button>
         <div role="status">{result && <SaveStatus result={result} />}</div>
       </form>

@@ -9,8 +9,8 @@ import type { ShownText } from '#ui/store/index.ts';
 import { usePanels } from '../list/use-panels.ts';
 import { cursorLineOf, editorSetup } from './editor-setup.ts';
 import { lineNumberIn, markProblems, markSteps, showsProblemOn } from './line-marks.ts';
-import styles from './StoryTextTab.module.css';
-import { tabText } from './text.ts';
+import styles from './StoryTextPane.module.css';
+import { paneText } from './text.ts';
 
 /** While the user types, the problems change only after a pause of this length. */
 const PAUSE_MS = 600;
@@ -87,7 +87,7 @@ export function StoryEditor({ shown, hidesProblems }: Props): ReactNode {
       view.dispatch({ effects: markProblems.of(problems.filter(({ line }) => line !== hint?.line)) });
       const first = problems.find(({ isHint }) => !isHint) ?? problems[0];
       setStatus({
-        text: hint?.problem ?? (first ? tabText.onLine(first.line || 1, first.problem) : ''),
+        text: hint?.problem ?? (first ? paneText.onLine(first.line || 1, first.problem) : ''),
         isHint: hint !== undefined && completionStatus(view.state) === null,
       });
     }

@@ -15,7 +15,7 @@ import { actions, useStore } from '#ui/store/index.ts';
 import { suggest } from './completions.ts';
 import { highlighting, isJson } from './highlighting.ts';
 import { lineMarks } from './line-marks.ts';
-import { tabText } from './text.ts';
+import { paneText } from './text.ts';
 
 export const cursorLineOf = ({ doc, selection }: EditorState): number => doc.lineAt(selection.main.head).number;
 
@@ -102,8 +102,8 @@ export const editorSetup: Extension = [
   highlighting,
   lineMarks,
   EditorView.contentAttributes.of({
-    'aria-label': tabText.editor,
-    'aria-description': tabText.editorHelp,
+    'aria-label': paneText.editor,
+    'aria-description': paneText.editorHelp,
     tabindex: '0',
   }),
   EditorView.scrollMargins.of(() => ({ bottom: 56 })),

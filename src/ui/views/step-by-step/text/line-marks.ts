@@ -9,7 +9,7 @@ import {
   WidgetType,
 } from '@codemirror/view';
 import type { LineProblem } from '#workers/simulation/story-text/types.ts';
-import { tabText } from './text.ts';
+import { paneText } from './text.ts';
 
 export interface StepMarks {
   /** 0 for none. */
@@ -64,7 +64,7 @@ function problemDecorations(doc: Text, problems: readonly LineProblem[]): Range<
     if (resumesAt !== undefined && number > lastSkipped) {
       let lastPlayed = number - 1;
       while (lastPlayed > 0 && /^\s*(#|$)/.test(doc.line(lastPlayed).text)) lastPlayed--;
-      ending = tabText.stopsAt(lastPlayed);
+      ending = paneText.stopsAt(lastPlayed);
       lastSkipped = Math.min(doc.lines, resumesAt - 1);
       for (let later = number + 1; later <= lastSkipped; later++)
         marks.push(Decoration.line({ class: 'skipped' }).range(startOf(doc, later)));

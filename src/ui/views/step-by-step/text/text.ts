@@ -1,4 +1,4 @@
-export const tabText = {
+export const paneText = {
   editor: 'Steps as text',
   editorHelp: 'Write one step on each line. Press Control and Space for suggestions.',
   stopsAt: (line: number) => (line === 0 ? 'No step is played.' : `The story stops at line ${line}.`),

@@ -4,8 +4,8 @@ import { Button } from '#ui/kit/controls/index.ts';
 import { actions, useStore } from '#ui/store/index.ts';
 import { BlockChoice } from './BlockChoice.tsx';
 import { StoryEditor } from './StoryEditor.tsx';
-import styles from './StoryTextTab.module.css';
-import { tabText } from './text.ts';
+import styles from './StoryTextPane.module.css';
+import { paneText } from './text.ts';
 
 export { FileMenu } from './FileMenu.tsx';
 
@@ -16,23 +16,23 @@ function blocksToOffer(text: string): readonly StoryBlock[] {
 }
 
 /** The open run as text to edit. */
-export function StoryTextTab(): ReactNode {
+export function StoryTextPane(): ReactNode {
   const shown = useStore((state) => state.shownText);
   const hasSteps = useStore((state) => state.stepRows.some(({ id }) => id !== null));
   const blocks = useMemo(() => blocksToOffer(shown?.text ?? ''), [shown]);
-  const tab = useRef<HTMLDivElement>(null);
+  const pane = useRef<HTMLDivElement>(null);
   if (shown === null) return null;
   return (
-    <div ref={tab} className={styles.tab} tabIndex={-1}>
+    <div ref={pane} className={styles.pane} tabIndex={-1}>
       {shown.notice !== '' && <p className={styles.note}>{shown.notice}</p>}
       {shown.isRecording && (
         <div className={styles.note}>
-          <p>{tabText.recording}</p>
-          {hasSteps && <Button onClick={() => void actions.keepOnlySteps()}>{tabText.keepSteps}</Button>}
-          <Button onClick={() => void actions.openStoryText()}>{tabText.newStory}</Button>
+          <p>{paneText.recording}</p>
+          {hasSteps && <Button onClick={() => void actions.keepOnlySteps()}>{paneText.keepSteps}</Button>}
+          <Button onClick={() => void actions.openStoryText()}>{paneText.newStory}</Button>
         </div>
       )}
-      {blocks.length > 0 && <BlockChoice blocks={blocks} onChoose={() => tab.current!.focus()} />}
+      {blocks.length > 0 && <BlockChoice blocks={blocks} onChoose={() => pane.current!.focus()} />}
       <StoryEditor shown={shown} hidesProblems={blocks.length > 0} />
     </div>
   );
