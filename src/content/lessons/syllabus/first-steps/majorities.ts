@@ -130,7 +130,7 @@ export const majorities: Lesson = {
         answerSlide: {
           headline: 'Three of the five servers are enough to commit x=2',
           caption:
-            'A leader’s new entry is committed once a majority stores it. Such a majority is called a quorum, and 2f + 1 servers still have one after f crashes.',
+            'A leader’s new entry is committed once a majority, or quorum, stores it. With 2f + 1 servers, a quorum survives f crashes.',
           introduces: ['quorum'],
           relevantView: 'replicas',
           focus: { views: ['logs', 'replicas'], entries: [{ server: 1, index: 2 }] },
