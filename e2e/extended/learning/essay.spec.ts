@@ -89,6 +89,7 @@ test('on a phone, a dead end and the way out are on the first screen', async ({ 
   await board.getByRole('button', { name: /S1→S3/ }).click();
   await expect(board.getByRole('status')).toContainText('Dead end');
   await expect(board).toBeInViewport({ ratio: 1 });
+  await expect(board.getByRole('img', { name: /^Lists of bookings/ })).toBeInViewport({ ratio: 1 });
   await board.getByRole('button', { name: 'Start over' }).click();
   await winFirstBoard(page);
   expect(await page.evaluate(() => scrollY)).toBe(0);
