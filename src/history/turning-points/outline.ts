@@ -1,4 +1,6 @@
 /** Chooses which of a run's turning points get a slide. */
+import { clientCommandText } from '#sim/state/command-text.ts';
+import type { SimOperation } from '#sim/state/operation.ts';
 import { EventMark } from '#sim/state/types.ts';
 import { newsAt } from '../news/present.ts';
 import type { EventNews } from '../news/types.ts';
@@ -30,6 +32,8 @@ export interface Outline {
   readonly climax: ToldPoint | undefined;
   /** The run's end, if its state says something that the last turning point doesn't. */
   readonly closing: Moment | null;
+  /** The user's writes that are pending at the end, and in no turning point. The last slide is then at the end. */
+  readonly untoldWrites: readonly SimOperation[];
 }
 
 export function outlineOf(history: History): Outline {
@@ -42,7 +46,21 @@ export function outlineOf(history: History): Outline {
   }));
   // Every run starts with an election, so that says little about it.
   const [climax = points[0]] = byImportance(points.filter(({ main }) => main.kind !== 'win' || main.term > 1));
-  return { points, climax, closing: needsClosing(history, all.at(-1)) ? endMoment(history) : null };
+  const untoldWrites = all.length === 0 ? [] : untoldWritesOf(history, all);
+  const closing = needsClosing(history, all.at(-1), untoldWrites.length > 0) ? endMoment(history) : null;
+  return { points, climax, closing, untoldWrites };
+}
+
+const userOperationsPendingIn = (history: History): readonly SimOperation[] =>
+  history.end.clients.pendingOperations.filter(
+    ({ invokeEventId }) => eventById(history, invokeEventId)!.command !== null,
+  );
+
+function untoldWritesOf(history: History, points: readonly TurningPoint[]): readonly SimOperation[] {
+  const toldTexts = new Set(entriesOf(points.flatMap(({ parts }) => parts)).map(({ text }) => text));
+  return userOperationsPendingIn(history).filter(
+    ({ readMode, command }) => readMode === null && !toldTexts.has(clientCommandText(command)),
+  );
 }
 
 function withOpening(history: History, points: readonly TurningPoint[]): readonly Omit<ToldPoint, 'skipped'>[] {
@@ -138,20 +156,19 @@ function causesOf(point: TurningPoint, points: readonly TurningPoint[]): readonl
   }
 }
 
-function needsClosing(history: History, last: TurningPoint | undefined): boolean {
+function needsClosing(history: History, last: TurningPoint | undefined, hasUntoldWrites: boolean): boolean {
   const { end } = history;
   const { events = 0, now = 0 } = last?.moment ?? {};
   if (end.events <= events) return false;
   // That a fault changes nothing can be the point of a run.
   if (last?.main.kind === 'fault' && (end.isClockManual || end.now - now > end.settings.heartbeatInterval)) return true;
-  const isReading = end.clients.pendingOperations.some(
-    ({ readMode, invokeEventId }) => readMode !== null && eventById(history, invokeEventId)!.command !== null,
-  );
+  const isReading = userOperationsPendingIn(history).some(({ readMode }) => readMode !== null);
   const isElecting =
     end.nodes.some(({ status, server }) => status === 'up' && 'votes' in server.volatile.role) &&
     (last?.main.kind !== 'futileTimeout' || end.isClockManual) &&
     findNextEvent(history, events, EventMark.roleChange | EventMark.termChange) !== null;
   return (
+    hasUntoldWrites ||
     isReading ||
     isElecting ||
     (end.isClockManual && isFinalResult(newsAt(forkHistory(history, endMoment(history))).top))

@@ -17,8 +17,10 @@ import type { ServerId } from '#raft/core/types.ts';
 import { isFromStartingLogs } from '#sim/analysis/commitment.ts';
 import { quorumStatusAt } from '#sim/analysis/connectivity.ts';
 import type { QuorumStatus } from '#sim/analysis/quorum-status.ts';
+import { clientCommandText } from '#sim/state/command-text.ts';
 import { commitsAt } from '#sim/state/commits.ts';
 import { persistentStateOf } from '#sim/state/node.ts';
+import type { SimOperation } from '#sim/state/operation.ts';
 import { nodeOf, type World } from '#sim/state/world.ts';
 import { formatList, plural, pluralize, shortServerNames } from '#sim/util/english.ts';
 import { commandName } from '../core/names.ts';
@@ -26,10 +28,16 @@ import { joinSentences, playgroundHeading, type PointText, serversThat, type Tel
 
 const MAX_NAMED_WRITES = 3;
 
-/** Lists writes by their commands, and counts them if there are many. All configurations are one item. */
+/** Lists writes by their commands, and counts them if there are many. */
+function writeItemsOf(commands: readonly string[]): readonly string[] {
+  const writes = commands.map((command) => commandName(command));
+  return writes.length > MAX_NAMED_WRITES ? [writes[0]!, `${writes.length - 1} later writes`] : writes;
+}
+
+/** All configurations are one item. */
 function itemsOf(entries: readonly NamedEntry[], opensSentence = false): readonly string[] {
-  const writes = entries.filter(({ kind }) => kind === 'command').map(({ text }) => commandName(text));
-  const names = writes.length > MAX_NAMED_WRITES ? [writes[0]!, `${writes.length - 1} later writes`] : writes;
+  const writes = entries.filter(({ kind }) => kind === 'command').map(({ text }) => text);
+  const names = writeItemsOf(writes);
   const article = opensSentence && writes.length === 0 ? 'A' : 'a';
   return writes.length < entries.length ? [...names, `${article} new configuration`] : names;
 }
@@ -39,6 +47,14 @@ const namesOf = (entries: readonly NamedEntry[]): string => formatList(itemsOf(e
 function entriesThat(entries: readonly NamedEntry[], singularVerb: string, pluralVerb: string): string {
   const items = itemsOf(entries, true);
   return `${formatList(items, 'and')} ${plural(items.length, singularVerb, pluralVerb)}`;
+}
+
+export function pendingWritesText(writes: readonly SimOperation[]): string {
+  if (writes.length === 0) return '';
+  const names = formatList(writeItemsOf(writes.map(({ command }) => clientCommandText(command))), 'and');
+  const isOneClient = writes.every(({ client }) => client === writes[0]!.client);
+  const subject = isOneClient ? `C${writes[0]!.client} is` : 'Clients are';
+  return `${subject} still waiting for the ${plural(writes.length, 'result', 'results')} of ${names}.`;
 }
 
 const spanAround = (entries: readonly NamedEntry[]): EntrySpan => ({

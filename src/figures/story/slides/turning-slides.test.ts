@@ -237,6 +237,16 @@ describe('the slides of Live', () => {
     expect(tellLive([write('1'), 10, ...others, 50]).headings).toContain('S1 replicates x=1 to S2');
   });
 
+  test('end with a write that no leader has accepted, but don’t repeat one that a slide tells', () => {
+    const crash: CommandCall = ['crash', { server: 1 }];
+    const sentence = 'C1 is still waiting for the result of x=1.';
+    const unaccepted = tellLive([crash, write('1'), 5]);
+    expect(unaccepted.slides.map(({ note }) => note.endsWith(sentence))).toEqual([false, false, true]);
+    expect(unaccepted.slides.at(-1)!.moment).toEqual(endMoment(unaccepted.history));
+    expect(tellLive([write('1'), crash]).texts.at(-1)).toMatch(/^The leader S1 crashes .* C1 is still waiting/);
+    expect(tellLive([write('1'), 10, crash, 5]).texts.join()).not.toContain('still waiting');
+  });
+
   test('fold a streak of timeouts, and make the server’s return the title', () => {
     const { title, headings } = tellLive([isolate(3), 3000, ['healAll', {}], 1000]);
     expect(title).toBe('S3 returns and unseats S1');

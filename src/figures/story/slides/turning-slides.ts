@@ -16,7 +16,7 @@ import { headingOf, type HeadingView } from '#narration/news/heading.ts';
 import type { ClusterView } from '#narration/state/cluster-view.ts';
 import { headlineOf } from '#narration/state/headline.ts';
 import { listOfPoints } from '#narration/turning-points/bridge-text.ts';
-import { holdersOf } from '#narration/turning-points/log-text.ts';
+import { holdersOf, pendingWritesText } from '#narration/turning-points/log-text.ts';
 import { openingText, pointText } from '#narration/turning-points/point-text.ts';
 import { joinSentences, type Telling } from '#narration/turning-points/telling.ts';
 import { lastIndex } from '#raft/core/log.ts';
@@ -47,7 +47,7 @@ const MAX_MARKED_ENTRIES = 3;
 
 /** Tells the whole recording. A run with nothing to tell has no slides. */
 export function tellTurningPoints(source: TurningSource): { title: string; slides: readonly TurningSlide[] } {
-  const { points, climax, closing } = outlineOf(source.history);
+  const { points, climax, closing, untoldWrites } = outlineOf(source.history);
   let title = '';
   let previousRemark: string | undefined;
   const slides = points.map((point, i) => {
@@ -64,6 +64,8 @@ export function tellTurningPoints(source: TurningSource): { title: string; slide
     return slideOf(source, point.moment, { ...wording, why }, pictureOf(point, telling), telling);
   });
   if (closing) slides.push(tellClosing(source, closing));
+  const last = slides.pop();
+  if (last) slides.push({ ...last, note: joinSentences(last.note, pendingWritesText(untoldWrites)) });
   return {
     title: title !== '' && title.length <= STORY_LIMITS.title ? title : (slides.at(-1)?.headline ?? ''),
     slides,
