@@ -167,6 +167,18 @@ test('after a move, a server’s card covers no entry', async ({ page }) => {
   expect(entries.filter((entry) => boxesOverlap(entry, card))).toEqual([]);
 });
 
+test('a server’s card covers none of four waiting messages', async ({ page }) => {
+  await timeOutS1InLogMatching(page);
+  await button(page, /^S2\b/).first().click();
+  await move(page, /^Time out/).click();
+  const messages = page.getByRole('button', { name: /^Deliver RequestVote/ });
+  await expect(messages).toHaveCount(4);
+  await button(page, /^S2\b/).first().click();
+  const card = await edgesOf(page.getByRole('menu', { name: 'S2' }));
+  const marks = await Promise.all((await messages.all()).map(edgesOf));
+  expect(marks.filter((mark) => boxesOverlap(mark, card))).toEqual([]);
+});
+
 test('after a move, a short phone shows the whole of the directions', async ({ page }) => {
   // The text keeps the height that it had before the move, so the window must have its size from the start.
   await page.setViewportSize({ width: 390, height: 664 });

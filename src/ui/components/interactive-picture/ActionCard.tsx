@@ -48,7 +48,7 @@ interface Props extends CardContent {
 }
 
 const ITEMS = '[role=menuitem]';
-const DRAWN_SERVERS_AND_ENTRIES = '[data-draws^="server:"], [data-draws^="entry:"]';
+const PARTS_TO_KEEP_IN_VIEW = '[data-draws^="server:"], [data-draws^="message:"], [data-draws^="entry:"]';
 
 /**
  * The actions of a target, such as a server, next to it, or at the bottom of a phone's screen. A click outside closes the card
@@ -72,7 +72,7 @@ export function ActionCard(props: Props): ReactNode {
       ends: ends.flatMap((name) => boxesOf(surroundings, selectorOfEnd(name))),
       others: [
         ...boxesOf(document, '[data-log-name]'),
-        ...(opensDownward ? [] : boxesOf(document, DRAWN_SERVERS_AND_ENTRIES)),
+        ...(opensDownward ? [] : boxesOf(document, PARTS_TO_KEEP_IN_VIEW)),
         // Below the picture, the text is the only room that a phone has for a card.
         ...boxesOf(document, '#viewer-text').filter(({ right }) => right <= area.left),
       ],
