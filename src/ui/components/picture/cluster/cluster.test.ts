@@ -98,6 +98,14 @@ describe('server labels', () => {
     expect(labelsOf(scene)).toContain('Candidate 1 of 5 votes votedFor: S3 Timed out');
   });
 
+  test('put a candidate’s own vote before its count while its requests are shown', () => {
+    const scene = sceneAfter([{ do: 'timeout', server: 'S3' }], {
+      fields: ['votedFor'],
+      messages: [{ type: 'RequestVote' }],
+    });
+    expect(labelsOf(scene)).toContain('Candidate votedFor: S3 Timed out 1 of 5 votes');
+  });
+
   test('say that a leader stepped down, and skip the servers outside the focus', () => {
     const scene = sceneAfter([{ do: 'timeout', server: 'S2' }, deliver('RequestVote', 'S2', 'S1')], { servers: [1] });
     expect(labelsOf(scene)).toEqual([expect.stringContaining('Stepped down')]);

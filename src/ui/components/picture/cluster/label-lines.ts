@@ -47,8 +47,8 @@ export function serverDetailLines(
 ): readonly ClusterLabelLine[] {
   const clockLines = server.clockRate === undefined ? [] : [`Clock at ${server.clockRate}% speed`];
   const votes = voteLines(scene, server);
-  // The last lines are the first to be left out, and a candidate's count says more than its own votedFor.
-  const hasVotesFirst = scene.focus.fields?.includes('votedFor');
+  // The last lines are the first to be left out, and while replies arrive, a candidate's count says more than its votedFor.
+  const hasVotesFirst = scene.focus.fields?.includes('votedFor') && showsVoteReplies(scene);
   return [
     ...(scene.serverNotes?.[server.id] ?? []),
     ...(hasVotesFirst ? votes : []),
@@ -130,12 +130,11 @@ function actionLines(
 }
 
 /** Counts the votes that a candidate has received, if the picture is about votes. */
-function voteLines(
-  { focus, messages, membership, servers, needsLongLinks, isStepByStep, tally }: Scene,
-  { id, role, votes }: ServerState,
-): readonly ClusterLabelLine[] {
-  const isAboutVotes =
-    needsLongLinks || focus.fields?.includes('votedFor') || messages.some(({ type }) => type.endsWith('VoteResponse'));
+const showsVoteReplies = ({ messages }: Scene): boolean => messages.some(({ type }) => type.endsWith('VoteResponse'));
+
+function voteLines(scene: Scene, { id, role, votes }: ServerState): readonly ClusterLabelLine[] {
+  const { focus, membership, servers, needsLongLinks, isStepByStep, tally } = scene;
+  const isAboutVotes = needsLongLinks || focus.fields?.includes('votedFor') || showsVoteReplies(scene);
   const isOnBallot = isStepByStep && tally.decisions.some((each) => 'candidate' in each && each.candidate === id);
   if (votes.length === 0 || !isAboutVotes || isOnBallot) return [];
   const { configuration } = configurationKnownTo({ membership, serverCount: servers.length }, id);
