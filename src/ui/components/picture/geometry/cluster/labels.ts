@@ -150,12 +150,9 @@ function placeLabel<Line extends LabelLine>(
     return !obstacles.some((other) => boxesOverlap(box, other)) && !avoidedLines.some((line) => line.some(isCovered));
   };
   const isFreeAndUnambiguous = (box: Box): boolean => isFree(box) && isUnambiguous(box, subject, surroundings);
+  const isClear = (box: Box): boolean => isFreeAndUnambiguous(box) && !isAmongOtherSymbols(box, subject, symbols);
   const required = requiredLines(request);
-  const attempt = (
-    text: readonly Line[],
-    placeCount: number,
-    accepts = isFreeAndUnambiguous,
-  ): PlacedClusterLabel<Line> | null => {
+  const attempt = (text: readonly Line[], placeCount: number, accepts = isClear): PlacedClusterLabel<Line> | null => {
     for (const { lines, size, extent } of text.length > 0 ? textLayoutsOf(text, textSize) : []) {
       if (extent.width > frame.right - frame.left || extent.height > frame.bottom - frame.top) continue;
       const centers = candidateCenters(subject, extent).slice(0, placeCount);
@@ -175,7 +172,7 @@ function placeLabel<Line extends LabelLine>(
   let label = required.length < request.lines.length ? attempt(request.lines, PREFERRED_PLACE_COUNT) : null;
   for (let count = required.length; label === null && count > 0; count--)
     label = attemptAnywhere(required.slice(0, count));
-  return label;
+  return label ?? attempt(required.slice(0, 1), Infinity, isFreeAndUnambiguous);
 }
 
 /** Yields the ways to wrap and size some lines, from wide and large to narrow and small. */
@@ -283,6 +280,13 @@ function isUnambiguous(box: Box, subject: LabelSubject, surroundings: LabelSurro
   const distanceTo = (route: Route): number => Math.min(...route.map((point) => distanceToBox(point, box)));
   const ownDistance = Math.min(...subject.routes.map(distanceTo));
   return routes.every((route) => subject.routes.includes(route) || distanceTo(route) > ownDistance + AMBIGUITY_MARGIN);
+}
+
+/** A long label can start next to its own symbol and still have its middle nearer to several others. */
+function isAmongOtherSymbols(box: Box, subject: LabelSubject, symbols: readonly Box[]): boolean {
+  if (subject.kind !== 'symbol' || !symbols.includes(subject.box)) return false;
+  const distanceTo = (symbol: Box): number => distance(boxCenter(symbol), boxCenter(box));
+  return symbols.filter((other) => distanceTo(other) < distanceTo(subject.box)).length > 1;
 }
 
 /** Lines are aligned toward the symbol that they name. */

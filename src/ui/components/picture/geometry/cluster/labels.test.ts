@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { boxAround, boxCenter } from '#ui/geometry/plane.ts';
+import { placeClusterLabels } from './labels.ts';
+
+const symbolAt = (x: number, y: number) => boxAround({ x, y }, { width: 60, height: 60 });
+
+/** The label would like to be left of its symbol, which is between the others. */
+function sideOfLabel(others: readonly ReturnType<typeof symbolAt>[], right = 900): string {
+  const box = symbolAt(500, 200);
+  const [label] = placeClusterLabels(
+    [{ subject: { kind: 'symbol', box, preferredDirection: { x: -1, y: 0 } }, lines: [{ text: 'Timeout in 107 ms' }] }],
+    {
+      frame: { left: 0, top: 185, right, bottom: 215 },
+      symbols: [box, ...others],
+      routes: [],
+      otherLines: [],
+      textSize: 22,
+    },
+  );
+  return boxCenter(label!.box).x < 500 ? 'left' : 'right';
+}
+
+test('a server’s label lies between two other servers only if it has no other place', () => {
+  const [above, below] = [symbolAt(370, 110), symbolAt(370, 290)];
+  expect(sideOfLabel([above])).toBe('left');
+  expect(sideOfLabel([above, below])).toBe('right');
+  expect(sideOfLabel([above, below], 540)).toBe('left');
+});
