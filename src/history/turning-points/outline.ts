@@ -32,7 +32,7 @@ export interface Outline {
   readonly climax: ToldPoint | undefined;
   /** The run's end, if its state says something that the last turning point doesn't. */
   readonly closing: Moment | null;
-  /** The user's writes that are pending at the end, and in no turning point. The last slide is then at the end. */
+  /** The user's pending writes whose commands no turning point has. If there are any, the last slide is at the end. */
   readonly untoldWrites: readonly SimOperation[];
 }
 

@@ -34,7 +34,7 @@ function writeItemsOf(commands: readonly string[]): readonly string[] {
   return writes.length > MAX_NAMED_WRITES ? [writes[0]!, `${writes.length - 1} later writes`] : writes;
 }
 
-/** All configurations are one item. */
+/** Lists the writes, followed by one item for all configuration entries. */
 function itemsOf(entries: readonly NamedEntry[], opensSentence = false): readonly string[] {
   const writes = entries.filter(({ kind }) => kind === 'command').map(({ text }) => text);
   const names = writeItemsOf(writes);

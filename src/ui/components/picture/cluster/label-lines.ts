@@ -129,9 +129,9 @@ function actionLines(
     .map((outcome) => ({ text: labelOf(outcome), isBold: true }));
 }
 
-/** Counts the votes that a candidate has received, if the picture is about votes. */
 const showsVoteReplies = ({ messages }: Scene): boolean => messages.some(({ type }) => type.endsWith('VoteResponse'));
 
+/** Counts the votes that a candidate has received, if the picture is about votes. */
 function voteLines(scene: Scene, { id, role, votes }: ServerState): readonly ClusterLabelLine[] {
   const { focus, membership, servers, needsLongLinks, isStepByStep, tally } = scene;
   const isAboutVotes = needsLongLinks || focus.fields?.includes('votedFor') || showsVoteReplies(scene);
