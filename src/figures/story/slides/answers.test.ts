@@ -1,4 +1,3 @@
-/** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { createBranches } from '#history/branches/branch.ts';
 import { READ, tryStep } from '#history/testing/steps.ts';

@@ -1,4 +1,3 @@
-/** @module-tag slow */
 import { expect, test } from 'vitest';
 import { slideSourceOf } from '#workers/simulation/story-text/automatic-slides.ts';
 import { crash, HEAL, isolate, tellLive, tellStory, textOf, type Told, write } from '../../testing/told-slides.ts';

@@ -1,4 +1,3 @@
-/** @module-tag slow */
 import { assert, describe, expect, test } from 'vitest';
 import { slideAt, slidesOf } from '#content/lessons/slides.ts';
 import type { Lesson } from '#content/lessons/types.ts';
