@@ -100,15 +100,11 @@ test.each([
   ],
   [{ theme: 'light', reducedMotion: false }, { theme: 'light' }],
   [{ theme: 'system' }, {}],
-])(
-  'the page takes its appearance from the app’s preferences %j',
-  { tags: ['slow'] },
-  async (preferences, appearance) => {
-    await openEssay({ preferences });
-    expect({ ...root.dataset }).toEqual(appearance);
-    expect(root).toHaveClass('js');
-  },
-);
+])('the page takes its appearance from the app’s preferences %j', async (preferences, appearance) => {
+  await openEssay({ preferences });
+  expect({ ...root.dataset }).toEqual(appearance);
+  expect(root).toHaveClass('js');
+});
 
 test('the stored choices are restored, and only a tried fix that holds counts as a rule', async () => {
   await openEssay({ essay: { fixes: { 'first-a': true, 'second-b': false } } });
