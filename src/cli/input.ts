@@ -1,6 +1,5 @@
 /** Reads the input of a command: a file, a link, or the name of a built-in scenario. */
-import { readFileSync, type Stats, statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { decodeText } from '#formats/scenario/file/encoding.ts';
 import { findLibraryScenario } from '#content/scenarios/index.ts';
@@ -13,6 +12,7 @@ import { timeText } from '#sim/util/time.ts';
 import { UsageError } from './options.ts';
 import { placeAtLine } from './story-position.ts';
 import type { Terminal } from './terminal.ts';
+import { resolveUserPath, statUserPath } from './user-path.ts';
 
 /** The limit is high because traces and runs printed by tests can be very long. */
 const MAX_BYTES = 500_000_000;
@@ -54,21 +54,6 @@ export async function readSourceToEndOfRecording(name: string, terminal: Termina
       `Note: The link opens at ${place}, but the result is for its whole run, up to ${timeText(recordedEnd.now)}.`,
     );
   return { ...source, end: recordedEnd };
-}
-
-/**
- * Resolves a path from the user's directory. npm runs scripts in the package root and saves the original directory in
- * `INIT_CWD`.
- */
-export const resolveUserPath = (name: string): string => resolve(process.env['INIT_CWD'] ?? process.cwd(), name);
-
-/** Returns undefined on any error, because the "path" may be a link, which can be too long for a file name. */
-export function statUserPath(path: string): Stats | undefined {
-  try {
-    return statSync(path, { throwIfNoEntry: false });
-  } catch {
-    return undefined;
-  }
 }
 
 /** Returns the text of a file, or of standard input for `-`. Throws `UsageError`. */

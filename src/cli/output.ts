@@ -1,7 +1,7 @@
 /** Writes the file that `-o` names. */
 import { writeFileSync } from 'node:fs';
 import { messageOfError } from '#sim/util/error-message.ts';
-import { resolveUserPath, statUserPath } from './input.ts';
+import { resolveUserPath, statUserPath } from './user-path.ts';
 import { UsageError } from './options.ts';
 import type { Terminal } from './terminal.ts';
 

@@ -6,7 +6,7 @@ import { writeLmsFile } from '#grading/export/new-file.ts';
 import { EXPORT_FORMATS, type Gradebook, LMS_NAMES, type LmsExport } from '#grading/export/types.ts';
 import type { GradeReport } from '#grading/report.ts';
 import { errorLine } from '../../escape-controls.mjs';
-import { resolveUserPath } from '../../input.ts';
+import { resolveUserPath } from '../../user-path.ts';
 import { type ParsedArguments, readChoice, UsageError } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
 

@@ -7,7 +7,8 @@ import { isHiddenOrSystemFile, openFile } from '#grading/submissions/documents.t
 import { runsInDocument, submissionsInDocuments } from '#grading/submissions/finder.ts';
 import { isEncodedRunLink, isLevelLink, linksIn, repairLinks } from '#grading/submissions/links.ts';
 import type { FoundSubmission, SubmittedContent, SubmittedFile } from '#grading/types.ts';
-import { readSource, resolveUserPath, statUserPath } from '../../input.ts';
+import { readSource } from '../../input.ts';
+import { resolveUserPath, statUserPath } from '../../user-path.ts';
 import { UsageError } from '../../options.ts';
 
 interface CollectedSubmissions {

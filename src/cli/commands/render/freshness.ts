@@ -5,7 +5,8 @@ import { readEmbeddedStory } from '#figures/output/embedded-story.ts';
 import { decodeEscapes } from '#formats/link/cleanup.ts';
 import { plural } from '#sim/util/english.ts';
 import { commandWith } from '../../cli-invocation.ts';
-import { readFileBytes, readTextFile, resolveUserPath, statUserPath } from '../../input.ts';
+import { readFileBytes, readTextFile } from '../../input.ts';
+import { resolveUserPath, statUserPath } from '../../user-path.ts';
 import { figurePrefixOf, MARKDOWN_EXTENSION } from '../../stories.ts';
 import type { Terminal } from '../../terminal.ts';
 

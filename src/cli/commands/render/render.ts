@@ -6,7 +6,8 @@ import { FIGURE_KINDS, PANEL_LAYOUTS } from '#formats/scenario/figure-setting.ts
 import type { ReplayInput } from '#grading/replay/input.ts';
 import { messageOfError } from '#sim/util/error-message.ts';
 import { EXIT_CODES } from '../../exit-codes.ts';
-import { readSource, resolveUserPath } from '../../input.ts';
+import { readSource } from '../../input.ts';
+import { resolveUserPath } from '../../user-path.ts';
 import { type ParsedArguments, readChoice, readOptions, UsageError } from '../../options.ts';
 import { refuseToOverwrite, STANDARD_OUTPUT, writeOutput } from '../../output.ts';
 import {
@@ -116,7 +117,7 @@ async function planSource(name: string, request: Request, terminal: Terminal): P
     return { name, figures: [], folder };
   }
   if (blockProblem !== '') throw new UsageError(blockProblem);
-  const figure = { output: readOutputName(request.output, style), input: await readSource(name) };
+  const figure = { input: await readSource(name), output: readOutputName(request.output, style) };
   if (!isFigure(figure.input)) refuseToOverwrite(name, figure.output);
   return { name, figures: [figure], folder: null };
 }

@@ -3,7 +3,7 @@ import { closeSync, createReadStream, openSync, readdirSync, readSync } from 'no
 import { sep } from 'node:path';
 import { inputFromStream, type LogInput, UnreadableInputError } from '#your-raft/log-analysis/input/log-input.ts';
 import { errorLine } from '#cli/escape-controls.mjs';
-import { resolveUserPath, statUserPath } from '#cli/input.ts';
+import { resolveUserPath, statUserPath } from '#cli/user-path.ts';
 
 const STDIN_NAME = '-';
 

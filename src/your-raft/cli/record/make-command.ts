@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { errorLine } from '#cli/escape-controls.mjs';
-import { resolveUserPath } from '#cli/input.ts';
+import { resolveUserPath } from '#cli/user-path.ts';
 import { UsageError } from '#cli/options.ts';
 
 const TEST_RECIPE = /^cd (\S+?) *(?:&&|;) *(?:time )?(\S*go) test\b(.*?)(?: +(?:\d?>|\||&).*)?$/gm;

@@ -9,7 +9,7 @@ import type { LogAnalysis } from '#your-raft/log-analysis/analysis.ts';
 import { UnreadableInputError } from '#your-raft/log-analysis/input/log-input.ts';
 import { errorLine } from '#cli/escape-controls.mjs';
 import { EXIT_CODES } from '#cli/exit-codes.ts';
-import { resolveUserPath, statUserPath } from '#cli/input.ts';
+import { resolveUserPath, statUserPath } from '#cli/user-path.ts';
 import { DEFAULT_PAGE_URL, readNumber, readOptions, UsageError } from '#cli/options.ts';
 import { cliInvocation, ownSiteUrl } from '#cli/cli-invocation.ts';
 import type { Terminal } from '#cli/terminal.ts';

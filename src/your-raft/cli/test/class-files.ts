@@ -3,7 +3,7 @@ import { CLI_LIMITS } from '#grading/limits.ts';
 import { openFile, type SubmittedDocument } from '#grading/submissions/documents.ts';
 import { submissionsInDocuments } from '#grading/submissions/finder.ts';
 import type { FoundSubmission } from '#grading/types.ts';
-import { resolveUserPath, statUserPath } from '#cli/input.ts';
+import { resolveUserPath, statUserPath } from '#cli/user-path.ts';
 import { UsageError } from '#cli/options.ts';
 import { filesIn, lazyFile } from '#cli/commands/check/submissions.ts';
 

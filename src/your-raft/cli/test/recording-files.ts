@@ -9,7 +9,8 @@ import {
 import { parseRun } from '#sim/index.ts';
 import { isReplayable } from '#your-raft/test-harness/index.ts';
 import { errorLine } from '#cli/escape-controls.mjs';
-import { readTextFile, resolveUserPath, statUserPath } from '#cli/input.ts';
+import { readTextFile } from '#cli/input.ts';
+import { resolveUserPath, statUserPath } from '#cli/user-path.ts';
 import { UsageError } from '#cli/options.ts';
 import type { Terminal } from '#cli/terminal.ts';
 

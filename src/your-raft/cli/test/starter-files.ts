@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { STARTER } from '#your-raft/write-raft/solution.ts';
 import { errorLine } from '#cli/escape-controls.mjs';
-import { resolveUserPath, statUserPath } from '#cli/input.ts';
+import { resolveUserPath, statUserPath } from '#cli/user-path.ts';
 import { readChoice, UsageError } from '#cli/options.ts';
 import { cliInvocation } from '#cli/cli-invocation.ts';
 import type { Terminal } from '#cli/terminal.ts';

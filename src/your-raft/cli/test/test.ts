@@ -9,7 +9,7 @@ import {
   type TestFailure,
 } from '#your-raft/test-harness/index.ts';
 import { EXIT_CODES } from '#cli/exit-codes.ts';
-import { resolveUserPath } from '#cli/input.ts';
+import { resolveUserPath } from '#cli/user-path.ts';
 import { DEFAULT_PAGE_URL, type ParsedArguments, readDuration, readOptions, UsageError } from '#cli/options.ts';
 import type { Terminal } from '#cli/terminal.ts';
 import type { StartThread } from '#cli/threads.ts';

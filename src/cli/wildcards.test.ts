@@ -1,0 +1,64 @@
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { callCli, createTempFolder } from './testing/session.ts';
+import { expandWildcards } from './wildcards.ts';
+
+const STORY = 'servers: A B C\nelect A\n';
+const files = createTempFolder();
+for (const folder of ['stories', 'é (1)', 'docs']) mkdirSync(files.path(folder));
+for (const name of ['b.raft', 'a.raft', 'C.RAFT', '._a.raft', 'a.raft.bak', 'a-raft'])
+  files.writeFile(`stories/${name}`, STORY);
+files.writeFile('é (1)/[x]+.raft', STORY);
+files.writeFile('docs/design.md', `\`\`\`raft\n${STORY}\`\`\`\n`);
+files.writeFile('docs/plain.md', 'No story.');
+
+beforeEach(() => void vi.stubEnv('INIT_CWD', files.path('')));
+afterEach(() => void vi.unstubAllEnvs());
+afterAll(files.remove);
+
+const runOn = (platform: NodeJS.Platform) => vi.spyOn(process, 'platform', 'get').mockReturnValue(platform);
+
+test.each([
+  ['stories/*.raft', ['stories/C.RAFT', 'stories/a.raft', 'stories/b.raft']],
+  ['stories/.*', ['stories/._a.raft']],
+  ['*/a.raft', ['stories/a.raft']],
+  ['é (*/[x]+*', ['é (1)/[x]+.raft']],
+  ['d*', ['docs']],
+])('%s matches %j', (pattern, paths) => {
+  expect(expandWildcards(pattern)).toEqual(paths.map((path) => join(path)));
+  expect(expandWildcards(files.path(pattern))).toEqual(paths.map(files.path));
+});
+
+test.each([
+  'stories/*.json',
+  'missing/*.raft',
+  '*/missing.raft',
+  './stories/a.raft',
+  'http://host/#steps/a*b',
+  '-',
+  '',
+])('“%s” stays as it is', (argument) => expect(expandWildcards(argument)).toEqual([argument]));
+
+test('on Windows, check and render take wildcards', async () => {
+  runOn('win32');
+  const { code, out } = await callCli('check', 'stories/*.raft');
+  expect([code, out.match(/\w\.raft/gi)]).toEqual([0, ['C.RAFT', 'a.raft', 'b.raft']]);
+  expect(await callCli('render', 'docs/*.md', '--check')).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('design-1.svg is missing'),
+  });
+});
+
+test.each([
+  ['win32', 'check', 'stories/*.json'],
+  ['win32', 'render', 'stories/*.md'],
+  // The shell has expanded each wildcard that the user didn't quote.
+  ['linux', 'check', 'stories/*.raft'],
+] as const)('on %s, %s reports %s as not found', async (platform, command, pattern) => {
+  runOn(platform);
+  expect(await callCli(command, pattern)).toMatchObject({
+    code: 2,
+    err: expect.stringContaining(`File not found: “${pattern}”.`),
+  });
+});
