@@ -1,6 +1,6 @@
-import { fileURLToPath } from 'node:url';
 import { startClassroomServer } from '#cli/server/classroom-server.ts';
 import { readFiles, serveFiles } from '#cli/server/static-files.ts';
+import { BUILD_FOLDER } from './build-folder.ts';
 import { freePort } from './free-port.ts';
 import { test as base } from './test.ts';
 
@@ -15,7 +15,6 @@ export interface Relay {
 }
 
 const KEY = 'test-instructor-key';
-const SITE = fileURLToPath(new URL('../../dist', import.meta.url));
 
 /** Like the usual `test`, but the pages come from a relay, and may fail to connect to it while it is stopped. */
 export const test = base.extend<{ relay: Relay }>({
@@ -34,7 +33,7 @@ export const test = base.extend<{ relay: Relay }>({
 async function startRelay(): Promise<Relay> {
   const port = await freePort();
   const start = (key: string) =>
-    startClassroomServer(serveFiles(readFiles(SITE)), {
+    startClassroomServer(serveFiles(readFiles(BUILD_FOLDER)), {
       host: '127.0.0.1',
       port,
       mayChangePort: false,

@@ -1,4 +1,5 @@
 import { type Page, test as plainTest } from 'playwright/test';
+import { BUILD_FOLDER } from '../../support/build-folder.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { gzippedSize } from '../../support/downloads.ts';
 import { startStaticServer } from '../../support/host.ts';
@@ -124,7 +125,7 @@ test.describe('with a service worker, and without storage', () => {
 
   // This site has an origin of its own, which the usual `test` rejects.
   plainTest('the essay works offline after one visit', async ({ page }) => {
-    const host = await startStaticServer({ '/raft/': new URL('../../../dist', import.meta.url).pathname });
+    const host = await startStaticServer({ '/raft/': BUILD_FOLDER });
     await page.addInitScript(() => Object.defineProperty(window, 'localStorage', { get: () => JSON.parse('') }));
     await page.goto(host.url + PATH);
     await winFirstBoard(page);

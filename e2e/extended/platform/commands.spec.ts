@@ -3,16 +3,15 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect, type Page, test } from 'playwright/test';
 import { requireToolchain } from '#dev/testing/toolchains.ts';
 import type { PackagePointer } from '#formats/site-package.ts';
+import { BUILD_FOLDER } from '../../support/build-folder.ts';
 import { freePort } from '../../support/free-port.ts';
 import { startStaticServer, type StaticServer } from '../../support/host.ts';
 
 // Runs the commands that the page shows with the real npx, as a visitor who has only Node would.
 
-const SITE = fileURLToPath(new URL('../../../dist', import.meta.url));
 let folder: string;
 let site: StaticServer;
 let registry: StaticServer;
@@ -23,7 +22,7 @@ test.skip(process.platform === 'win32', 'The test stops npx and its child as a p
 test.beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'raftarium-'));
   mkdirSync(join(folder, 'empty'));
-  site = await startStaticServer({ '/course/raft/': SITE });
+  site = await startStaticServer({ '/course/raft/': BUILD_FOLDER });
   // This registry has no packages. Its host name differs from the site's, because npm trusts URLs on its registry's host.
   registry = await startStaticServer({ '/': join(folder, 'registry') }, 'localhost');
 });
@@ -67,8 +66,8 @@ test('the commands on Your Raft and Teach run in an empty folder, without a regi
   test.slow();
   requireToolchain('python', { skip: () => test.skip() as never });
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const { package: name } = JSON.parse(readFileSync(join(SITE, 'cli.json'), 'utf8')) as PackagePointer;
-  expect(readFileSync(join(SITE, 'sw.js'), 'utf8')).not.toContain(name);
+  const { package: name } = JSON.parse(readFileSync(join(BUILD_FOLDER, 'cli.json'), 'utf8')) as PackagePointer;
+  expect(readFileSync(join(BUILD_FOLDER, 'sw.js'), 'utf8')).not.toContain(name);
 
   await test.step('Your Raft writes a starter file and tests it', async () => {
     await page.goto(`${site.url}index.html?from=a/b#your-raft`);
@@ -122,7 +121,7 @@ test('the commands on Your Raft and Teach run in an empty folder, without a regi
     await page.getByRole('link', { name: 'Your Raft', exact: true }).click();
     expect(await copyCommand(page, 'run the tests')).toContain(classroomUrl + name);
     const archive = Buffer.from(await (await fetch(classroomUrl + name)).arrayBuffer());
-    expect(archive.equals(readFileSync(join(SITE, name)))).toBe(true);
+    expect(archive.equals(readFileSync(join(BUILD_FOLDER, name)))).toBe(true);
   });
   expect(registry.requestCount()).toBe(0);
 });

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, type Page } from 'playwright/test';
 import { partialCopyFlagName } from '#workers/service-worker/protocol.ts';
+import { BUILD_FOLDER } from '../../support/build-folder.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { ClusterPage } from '../../support/cluster.ts';
 import { deploy } from '../../support/deploy.ts';
@@ -16,7 +17,6 @@ import { counterAt } from '../../support/viewer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-const buildFolder = new URL('../../../dist', import.meta.url).pathname;
 let folder: string;
 let host: StaticServer;
 let errors: string[];
@@ -24,7 +24,7 @@ let errors: string[];
 test.beforeEach(async ({ context, page }) => {
   await stopIdleServiceWorkers(page);
   folder = await mkdtemp(join(tmpdir(), 'raftarium-'));
-  await cp(buildFolder, folder, { recursive: true });
+  await cp(BUILD_FOLDER, folder, { recursive: true });
   host = await startStaticServer({ '/course/raft/': folder });
   errors = [];
   context.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
@@ -316,7 +316,7 @@ test('on localhost, the first load after an update shows the new version, which 
 test('two copies on one host do not share their files', async ({ page, context }) => {
   const secondFolder = await mkdtemp(join(tmpdir(), 'raftarium-'));
   await host.close();
-  await cp(buildFolder, secondFolder, { recursive: true });
+  await cp(BUILD_FOLDER, secondFolder, { recursive: true });
   host = await startStaticServer({ '/one/': folder, '/one/two/': secondFolder });
   await visitAndCache(page);
   const otherTab = await context.newPage();

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'playwright/test';
+import { repositoryRoot } from '#dev/setup/install.mjs';
 import { chooseOutput } from '../../support/share.ts';
 import { ClusterPage } from '../../support/cluster.ts';
 
@@ -11,7 +12,6 @@ import { ClusterPage } from '../../support/cluster.ts';
 
 test.describe.configure({ mode: 'serial' });
 
-const root = new URL('../../..', import.meta.url).pathname;
 let folder: string;
 
 test.beforeAll(() => {
@@ -19,7 +19,7 @@ test.beforeAll(() => {
   const viteArgs = ['node_modules/vite/bin/vite.js', 'build', '--mode', 'single', '--outDir', folder, '--emptyOutDir'];
   // Vite sets NODE_ENV to development in a process where an earlier test has imported source files through it.
   const env = { ...process.env, NODE_ENV: 'production' };
-  const { status, stderr } = spawnSync(process.execPath, viteArgs, { cwd: root, env, encoding: 'utf8' });
+  const { status, stderr } = spawnSync(process.execPath, viteArgs, { cwd: repositoryRoot, env, encoding: 'utf8' });
   expect(status, stderr).toBe(0);
   expect(readdirSync(folder)).toEqual(['raftarium.html']);
 });

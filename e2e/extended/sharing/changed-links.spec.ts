@@ -3,6 +3,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from 'playwright/test';
 import { readFiles, serveFiles } from '#cli/server/static-files.ts';
+import { BUILD_FOLDER } from '../../support/build-folder.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { StepsPage } from '../../support/steps.ts';
 import { expectStep } from '../../support/viewer.ts';
@@ -18,7 +19,7 @@ let site: string;
 
 /** Serves the site in a folder, as a static host does. */
 test.beforeAll(async () => {
-  const files = readFiles(new URL('../../../dist', import.meta.url).pathname);
+  const files = readFiles(BUILD_FOLDER);
   const inFolder = [...files].map(([path, content]) => [`${BASE.slice(1)}/${path}`, content] as const);
   const respond = serveFiles(new Map([...inFolder, ['404.html', files.get('404.html')!]]));
   server = createServer((request, response) =>

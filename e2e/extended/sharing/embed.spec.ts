@@ -2,6 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, type FrameLocator, type Page } from 'playwright/test';
+import { BUILD_FOLDER } from '../../support/build-folder.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { startStaticServer, type StaticServer } from '../../support/host.ts';
 import { speedUpClock } from '../../support/fast-clock.ts';
@@ -14,7 +15,6 @@ import { barButton, chooseInBar, expectStep } from '../../support/viewer.ts';
 // Allow service workers, so that the tests would notice if an embed registered one.
 test.use({ serviceWorkers: 'allow' });
 
-const buildFolder = new URL('../../../dist', import.meta.url).pathname;
 let folder: string;
 let appServer: StaticServer;
 let embeddingSite: StaticServer;
@@ -22,7 +22,7 @@ let errors: string[];
 
 test.beforeEach(async ({ context }) => {
   folder = await mkdtemp(join(tmpdir(), 'raftarium-'));
-  appServer = await startStaticServer({ '/raft/': buildFolder }, 'localhost');
+  appServer = await startStaticServer({ '/raft/': BUILD_FOLDER }, 'localhost');
   embeddingSite = await startStaticServer({ '/': folder });
   errors = [];
   context.on('console', (message) => message.type() === 'error' && errors.push(message.text()));

@@ -84,6 +84,15 @@ describe('the source tree', () => {
     expect(usedKeys.filter((key) => !listedKeys.has(key))).toEqual([]);
   });
 
+  // That path is percent-encoded, and on Windows it starts with a slash.
+  test('takes no file’s path from the pathname of a URL', () => {
+    const files = codeFiles.filter(({ text }) => /import\.meta\.url,?\s*\)\s*\.pathname/.test(text));
+    expect(
+      files.map(({ path }) => path),
+      'use fileURLToPath',
+    ).toEqual([]);
+  });
+
   test('has no markers of unfinished work and no paths from a developer machine', () =>
     expect(textFiles.flatMap(({ path, text }) => findLeftovers(path, text))).toEqual([]));
 });

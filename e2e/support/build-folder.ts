@@ -1,0 +1,4 @@
+import { join } from 'node:path';
+import { repositoryRoot } from '#dev/setup/install.mjs';
+
+export const BUILD_FOLDER = join(repositoryRoot, 'dist');
