@@ -77,6 +77,12 @@ test('MC-1, JC-1, JC-2: any two majorities of consecutive configurations overlap
   );
 });
 
+test('JC-2: C_new follows C_old,new, even if the target has changed', () => {
+  const joint: Configuration = { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] };
+  const target: Configuration = { voters: [3, 4], outgoing: [], learners: [] };
+  expect(nextConfiguration(joint, target, { ruleOverrides: NO_OVERRIDES })).toEqual({ ...joint, outgoing: [] });
+});
+
 test('MC-1: a direct switch from three to five servers allows disjoint majorities (Figure 10)', () => {
   const [before, after] = transition([1, 2, 3], [1, 2, 3, 4, 5], overridesDisabling(['switchesDirectly']));
   expect(hasDisjointMajorities(before!, after!)).toBe(true);

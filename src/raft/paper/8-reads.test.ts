@@ -6,7 +6,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { DisabledRuleId } from '../disabled-rules/index.ts';
-import { MAX_WAITING_READS } from '../clients/read-index.ts';
+import { MAX_WAITING_READS, waitingReadsOf } from '../clients/read-index.ts';
 import { Cluster, LEASE_DURATION } from '../testing/cluster.ts';
 import { crashAndRestart, tryElect, writeAndReplicate } from '../testing/safety-counterexamples.ts';
 import type { Options, ReadMode } from '../core/types.ts';
@@ -183,6 +183,7 @@ describe('follower reads', () => {
     cluster.exchangeMessages(1, 2);
     cluster.fireElectionTimer(3);
     expect(requests.map((request) => cluster.clientResponses.get(request)?.status)).toEqual(['notLeader', 'notLeader']);
+    expect([2, 3].flatMap((id) => waitingReadsOf(cluster.server(id)))).toEqual([]);
   });
 });
 
