@@ -4,14 +4,16 @@ import { defaultRun } from '#sim/index.ts';
 import { readLink, writeRunLink } from './index.ts';
 import { randomBranchedRun, randomUserHistory, toSharedRun } from './testing/random-sessions.ts';
 
-// Links must stay short: a chat message holds 2,000 characters, and a projected QR code about 1,000.
+// Links must stay short. The limits leave room, because the builds of Node compress differently.
+const CHAT_MESSAGE_LENGTH = 2000;
+const SITE_ADDRESS_LENGTH = 200;
 const VIEW_STATE = { view: 'space-time', tab: 'rules', selection: 'S3', viewAsServer: 2 } as const;
 const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 
 test.each([
   [1, 140],
   [20, 300],
-  [200, 1500],
+  [200, CHAT_MESSAGE_LENGTH - SITE_ADDRESS_LENGTH],
 ])('a link with %i commands and a view state fits in %i characters', async (commandCount, maxLength) => {
   for (const seed of SEEDS) {
     const sharedRun = toSharedRun(randomUserHistory(seed, commandCount), VIEW_STATE, 'Monday, group 2');
