@@ -1,4 +1,4 @@
-# Publishes the site on GitHub Pages. In a fork, enable Actions and set Settings > Pages > Source to "GitHub Actions" first.
+# Publishes the site on GitHub Pages. docs/hosting.md has the steps for the first time.
 name: Deploy to GitHub Pages
 
 on:
@@ -10,12 +10,10 @@ permissions:
   contents: read
   pages: read
 
-# Let a deployment finish before the next one starts.
-concurrency:
-  group: pages
-
 jobs:
+  # A run by hand skips the tests, so that it publishes within minutes.
   test:
+    if: github.event_name == 'push'
     uses: ./.github/workflows/test.yml
 
   build:
@@ -39,6 +37,12 @@ jobs:
 
   deploy:
     needs: [test, build]
+    if: >-
+      !cancelled() && needs.build.result == 'success' &&
+      (needs.test.result == 'success' || github.event_name == 'workflow_dispatch')
+    # Let a deployment finish before the next one starts. On the whole workflow, this would also wait for a push's tests.
+    concurrency:
+      group: pages
     runs-on: ubuntu-latest
     permissions:
       pages: write

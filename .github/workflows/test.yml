@@ -25,6 +25,9 @@ jobs:
           - test:extended -- --part slow
           - test:extended -- --part browser:1/2
           - test:extended -- --part browser:2/2
+        include:
+          - node: 26
+            script: test
     runs-on: ubuntu-latest
     timeout-minutes: 60
     # When run as root on Debian, the tests install the browsers they need.
