@@ -13,6 +13,7 @@ import type { SimEvent } from '#sim/state/types.ts';
 import { type Branches, openBranch, shownBranch } from './branch.ts';
 
 export const MAX_BRANCHES = 32;
+export const TOO_MANY_BRANCHES = 'This run has the maximum number of branches. Remove a branch, then try again.';
 
 export type IssueResult =
   | { readonly ok: true; readonly event: SimEvent }
@@ -33,15 +34,19 @@ export function issueOnBranch<Name extends CommandName>(
   const fork = currentMoment(branch.history);
   const history = extendsBranch ? branch.history : forkHistory(branch.history);
   bootServers(history);
-  // Otherwise the command would count as a part of the step that the branch leaves halfway.
-  if (stepContaining(history.world, history.world.nextCommandIndex) !== undefined)
-    issueCommand(history, 'step', INTERRUPTION);
+  interruptStep(history);
   if (history.world.isClockManual) advance(history, history.world.now + MANUAL_STEP_TIME);
   const event = issueCommand(history, name, args);
   branches.redoStack = [];
   branches.removedBranches = [];
   if (!extendsBranch) openBranch(branches, { fork, firstCommand: event.command, history });
   return { ok: true, event };
+}
+
+/** Ends a step that a new branch leaves halfway. Otherwise the next command would count as a part of it. */
+export function interruptStep(history: History): void {
+  if (stepContaining(history.world, history.world.nextCommandIndex) !== undefined)
+    issueCommand(history, 'step', INTERRUPTION);
 }
 
 /**

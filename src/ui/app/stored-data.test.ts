@@ -107,7 +107,7 @@ function listSteps({ run, stepRows, scenario }: State): readonly string[] {
 const CHECKS: Readonly<Record<string, Check>> = {
   async run({ actions, state }, _, { shown: { digest, clock, events, steps } }) {
     const unsavedRuns = await actions.fetchUnsavedRuns();
-    actions.continuePreviousRun();
+    actions.continueKeptRun();
     await eventually(() => expect(state()).toMatchObject({ currentTime: clock, eventCount: events }));
     expect(await actions.fetchStateHash()).toBe(digest);
     if (steps) return void (await eventually(() => expect(listSteps(state())).toEqual(steps)));
@@ -442,7 +442,7 @@ describe('the fields that 1.2.0 added', () => {
       urlHash: 'teach',
     });
     const { actions, state } = await startWith(storageOf(items));
-    actions.continuePreviousRun();
+    actions.continueKeptRun();
     await eventually(() => {
       expect(state()).toMatchObject({ showsText: true, shownText: { text: typedStory.typedText } });
       expect(state().stepRows.flatMap((row) => formerTextOf(state().scenario, row) || [])).toEqual([
@@ -496,7 +496,7 @@ describe('the fields that 1.3.0 added', () => {
 
   test('a story continues with its kind of figure', async () => {
     const { actions, state } = await startWith(storageOf(items));
-    actions.continuePreviousRun();
+    actions.continueKeptRun();
     await eventually(() => expect(state().scenario).toMatchObject({ title: 'A film', figure: 'film' }));
   });
 
@@ -544,7 +544,7 @@ describe('the fields that 1.4.0 added', () => {
   test('a story continues with its `start`, `begin` and `show:` lines', async () => {
     expect(readStoredRun(JSON.parse(items['raftarium.run']!))?.scenario).toMatchObject(story);
     const { actions, state } = await startWith(storageOf(items));
-    actions.continuePreviousRun();
+    actions.continueKeptRun();
     await eventually(() => expect(state().scenario).toMatchObject(story));
   });
 
@@ -594,7 +594,7 @@ describe('the fields that 1.5.0 added', () => {
 
   test('a run continues with a caption among its turning points', async () => {
     const { actions, state } = await startWith(storageOf(items));
-    actions.continuePreviousRun();
+    actions.continueKeptRun();
     await eventually(() => expect(state().scenario).toMatchObject(example));
   });
 

@@ -1,17 +1,23 @@
 /** The text of the app's outer layout: notices, the error screen and the status line. */
 import { pluralize, formatClock } from '#narration/index.ts';
+import { asTyped } from '#ui/kit/jsx/shown-text.ts';
+import type { RunOffer } from '#ui/store/lifecycle/state.ts';
 
 export const appText = {
   skip: 'Skip to playback controls',
   stopped: (at: number) => `The simulation stopped at ${formatClock(at)} s. Restart it to continue your run.`,
   restart: 'Restart from here',
   continueRegionLabel: 'Your last run',
-  continueOffer: (at: number, actionCount: number, noteCount: number) => {
+  continueOffer: ({ at, commandCount, noteCount = 0, unsavedTitle }: RunOffer) => {
     const contents = [
-      ...(actionCount > 0 || noteCount === 0 ? [pluralize(actionCount, 'action', 'actions')] : []),
+      ...(commandCount > 0 ? [pluralize(commandCount, 'action', 'actions')] : []),
       ...(noteCount > 0 ? [pluralize(noteCount, 'note or question', 'notes and questions')] : []),
     ];
-    return `You left your last run at ${formatClock(at)} s. It has ${contents.join(' and ')}.`;
+    return [
+      `You left your last run at ${formatClock(at)} s.`,
+      ...(contents.length > 0 ? [`It has ${contents.join(' and ')}.`] : []),
+      ...(unsavedTitle ? [`Learn also lists it under Saved scenarios, as “${asTyped(unsavedTitle)}”.`] : []),
+    ].join(' ');
   },
   continueRun: 'Continue where you left off',
   notNow: 'Not now',

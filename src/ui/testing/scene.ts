@@ -329,7 +329,7 @@ export const sampleState: State = {
   notices: [],
   undoLabel: 'partition',
   redoLabel: '',
-  previousRun: null,
+  offeredRun: null,
   isWelcomeOpen: false,
   eventList: { filter: 'key', server: 0, rows: eventRows, matchCount: 2, totalCount: 141, pendingRowCount: 0 },
   page: 'run',

@@ -146,7 +146,7 @@ describe('bookmarks', () => {
 
     const testStore = await startTestStore((environmentToSetUp) => (environmentToSetUp.localStorage = storage));
     const { state, actions } = testStore;
-    actions.continuePreviousRun();
+    actions.continueKeptRun();
     await waitForBranches(testStore, 2);
     const currentBranch = branches.find(({ id }) => id === 2)!;
     expect(state()).toMatchObject({
@@ -179,7 +179,7 @@ describe('bookmarks', () => {
     const { state, actions } = await startTestStore(
       (environmentToSetUp) => (environmentToSetUp.localStorage = storage),
     );
-    actions.continuePreviousRun();
+    actions.continueKeptRun();
     await flushPromises();
     expect(state()).toMatchObject({
       branch: 1,
@@ -201,7 +201,7 @@ describe('bookmarks', () => {
     const { state, actions } = await startTestStore(
       (environmentToSetUp) => (environmentToSetUp.localStorage = storage),
     );
-    actions.continuePreviousRun();
+    actions.continueKeptRun();
     await eventually(() => expect(state().currentTime).toBe(SECOND));
     expect(state()).toMatchObject({ branch: 1, bookmarks: [{ branch: 1, note: 'here' }] });
     expect(state().servers[2]!.status).toBe('down');
@@ -219,7 +219,7 @@ describe('bookmarks', () => {
     const { state, actions } = await startTestStore(
       (environmentToSetUp) => (environmentToSetUp.localStorage = storage),
     );
-    actions.continuePreviousRun();
+    actions.continueKeptRun();
     await eventually(() => expect(state().currentTime).toBe(SECOND));
     expect(state()).toMatchObject({ phase: 'ready', bookmarks: [] });
   });

@@ -8,6 +8,10 @@ import type { LessonState } from './state.ts';
 
 type State = ViewState & RunState & LessonState;
 
+interface DetourState {
+  readonly placeToReturnTo: { readonly isSelfStudy?: true } | null;
+}
+
 /** Commands are rejected in these phases, so that the user predicts the outcome instead of trying it out. */
 const PREDICTION_PHASES: readonly LessonPhase[] = ['asking', 'playingOutcome'];
 
@@ -21,8 +25,10 @@ export function whyCommandsBlocked({ lesson, presenting }: State): string {
 const whyPlaybackLimited = ({ lesson }: State): string =>
   lesson?.position.phase === 'asking' ? storeText.waitsForAnswer : storeText.waitsForLesson;
 
-export const createLessonRestrictions = (getState: () => State): LessonRestrictions => ({
+export const createLessonRestrictions = (getState: () => State & DetourState): LessonRestrictions => ({
   isLessonOpen: () => getState().lesson !== null,
+  showsSlides: () => getState().lesson !== null || getState().isOpeningStory || getState().isWhatIf,
+  isPresenterOnDetour: () => getState().placeToReturnTo !== null && !getState().placeToReturnTo!.isSelfStudy,
   isRunHidden: () => getState().lesson?.board !== undefined,
   whyCommandsBlocked: () => whyCommandsBlocked(getState()),
   whyPlaybackLimited: () => whyPlaybackLimited(getState()),

@@ -29,13 +29,13 @@ describe('saving and restoring', () => {
     const { state, actions, environment } = await startTestStore(
       (fakeEnvironment) => (fakeEnvironment.localStorage = storage),
     );
-    expect(state().previousRun).toEqual({ at: currentTime, commandCount: 1 });
+    expect(state().offeredRun).toEqual({ at: currentTime, commandCount: 1 });
     // Only watching the default run must not overwrite the saved run.
     await environment.advance(5000);
     environment.closePage();
-    actions.continuePreviousRun();
+    actions.continueKeptRun();
     await flushPromises();
-    expect(state()).toMatchObject({ playing: false, currentTime, previousRun: null });
+    expect(state()).toMatchObject({ playing: false, currentTime, offeredRun: null });
     expect(state().run!.commands).toHaveLength(1);
     expect(state().servers[2]).toMatchObject({ status: 'down' });
   });
@@ -51,7 +51,7 @@ describe('saving and restoring', () => {
     const run = { ...defaultRun(1, 3), clock: 'manual', initial: initialServers };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: 0 }));
     const { state, actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
-    actions.continuePreviousRun();
+    actions.continueKeptRun();
     await flushPromises();
     expect(
       state()
@@ -91,22 +91,23 @@ describe('saving and restoring', () => {
     const scenario = { name: '', title: 'Mine', text: '{}', beats: [oldStep], acts: [] };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: 5, known: { events: 4, now: 5 }, scenario }));
     const { state, actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
-    actions.continuePreviousRun();
+    actions.continueKeptRun();
     await flushPromises();
     const { step: index, ...rest } = oldStep;
     expect(state().scenario).toMatchObject({ title: 'Mine', story: [{ index, ...rest }] });
   });
 
-  test('a run that the user declined to continue is not offered again', async () => {
+  test('a run that the user declined to continue is offered again on the next visit', async () => {
     const storage = new FakeStorage();
     const firstVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
     await firstVisit.actions.command('crash', { server: 2 });
     await firstVisit.environment.advance(3000);
     const secondVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
-    secondVisit.actions.discardPreviousRun();
+    secondVisit.actions.dismissOfferedRun();
     await secondVisit.environment.advance(3000);
+    expect(secondVisit.state().offeredRun).toBe(null);
     const thirdVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
-    expect(thirdVisit.state().previousRun).toBe(null);
+    expect(thirdVisit.state().offeredRun).toMatchObject({ commandCount: 1 });
   });
 
   test.each(['not JSON', '{"run":{"seed":-1},"at":0}', '{"run":null,"at":5}', '[]'])(
@@ -115,7 +116,7 @@ describe('saving and restoring', () => {
       const storage = new FakeStorage();
       storage.setItem('raftarium.run', text);
       const { state } = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
-      expect(state()).toMatchObject({ phase: 'ready', previousRun: null, playing: true });
+      expect(state()).toMatchObject({ phase: 'ready', offeredRun: null, playing: true });
       expect(state().notices[0]!.text).toContain('raftarium.run.unreadable');
       expect([...storage.items.values()]).toContain(text);
     },

@@ -22,10 +22,10 @@ interface Dependencies {
 export function createInitialLogs({ environment, notices, runs }: Dependencies) {
   return {
     /** Opens a paused run whose servers, from S1 on, start with these logs. Shows a notice if it is rejected. */
-    async startWithLogs(servers: readonly StartingServer[]): Promise<void> {
+    async startWithLogs(servers: readonly StartingServer[], { areTyped = false } = {}): Promise<void> {
       const { run, recordedEnd } = createRunWithLogs(environment.randomSeed(), servers);
       const storedRun = { ...toStoredRun(run), events: recordedEnd.events, recordedEnd };
-      const problem = await runs.switchToPrebuiltRun(storedRun);
+      const problem = await runs.switchToPrebuiltRun(storedRun, { isChange: areTyped });
       if (problem !== '') notices.show('problem', storeText.runRejected(problem));
     },
   };

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { settle } from '../testing/presentation.ts';
-import { startTestStore, type TestStore } from '../testing/test-store.ts';
+import { reloadPage, startTestStore, type TestStore } from '../testing/test-store.ts';
 import { eventually } from '../testing/eventually.ts';
 
 // Tests how pages, lessons and runs share the browser's history.
@@ -57,7 +57,7 @@ test.each([
   await open(testStore);
   await eventually(() => expect(environment.hash).toContain(prefix));
   await environment.advance(600);
-  expect(environment.historyEntries).toEqual([expect.not.stringContaining(CLUSTER), 'learn']);
+  expect(environment.historyEntries).toEqual([CLUSTER, 'learn']);
   environment.goBack();
   await eventually(() => expect(state().page).toBe('learn'));
   environment.goBack();
@@ -125,16 +125,6 @@ test('a log puzzle and a model checker query are kept in the URL, are shared, an
   await eventually(() => expect(state()).toMatchObject({ page: 'modelChecker', initialModelCheck: query }));
 });
 
-const reload = ({ environment: previous }: TestStore) => {
-  previous.closePage();
-  return startTestStore((environment) => {
-    environment.localStorage = previous.localStorage;
-    environment.hash = previous.hash;
-    environment.isEntryStepByStep = previous.isEntryStepByStep;
-    environment.historyEntries.push(...previous.historyEntries);
-  });
-};
-
 async function crashWhilePlaying(): Promise<TestStore> {
   const testStore = await openLink(CLUSTER);
   testStore.actions.play();
@@ -147,22 +137,22 @@ async function crashWhilePlaying(): Promise<TestStore> {
 async function reloadOnHelp(testStore: TestStore): Promise<TestStore> {
   testStore.actions.setPage('help');
   await eventually(() => expect(testStore.environment.hash).toBe('help'));
-  return reload(testStore);
+  return reloadPage(testStore);
 }
 
 test('after a reload on a page, the Playground offers to continue the run', async () => {
   const { actions, state, environment } = await reloadOnHelp(await crashWhilePlaying());
   actions.setPage('run');
   await environment.advance(3000);
-  expect(state().previousRun).toMatchObject({ commandCount: 1 });
-  actions.continuePreviousRun();
+  expect(state().offeredRun).toMatchObject({ commandCount: 1 });
+  actions.continueKeptRun();
   await eventually(() => expect(state().servers[1]).toMatchObject({ status: 'down' }));
 });
 
 test('after a reload on a page, a run with only the demo’s writes is not offered', async () => {
   const firstVisit = await startTestStore((environment) => (environment.hasVisited = false));
   expect(firstVisit.state().run!.commands).not.toEqual([]);
-  expect((await reloadOnHelp(firstVisit)).state().previousRun).toBeNull();
+  expect((await reloadOnHelp(firstVisit)).state().offeredRun).toBeNull();
 });
 
 test('after a reload on a page, Back opens the run with the commands that were given while it played', async () => {
@@ -175,13 +165,15 @@ test('after a reload on a page, Back opens the run with the commands that were g
   expect(state().bookmarks).toHaveLength(1);
 });
 
-test('pages that open while the run’s entry is being updated keep their order', async () => {
-  const testStore = await crashWhilePlaying();
-  for (const page of ['learn', 'help', 'run'] as const) testStore.actions.setPage(page);
-  await eventually(() => expect(entriesOf(testStore)).toHaveLength(4));
-  const { hash } = testStore.environment;
-  expect(hash).not.toBe(CLUSTER);
-  expect(entriesOf(testStore)).toEqual([hash, 'learn', 'help', hash]);
+test('pages that open before an action has reached the URL keep their order, and the run’s new entry gets it', async () => {
+  const testStore = await openLink(CLUSTER);
+  const { actions, environment } = testStore;
+  actions.play();
+  await actions.command('crash', { server: 1 });
+  for (const page of ['learn', 'help', 'run'] as const) actions.setPage(page);
+  await environment.advance(500);
+  await eventually(() => expect(environment.hash).toMatch(/^1/));
+  expect(environment.historyEntries).toEqual([CLUSTER, 'learn', 'help']);
 });
 
 test('Back works immediately after leaving a playing run that has no new commands', async () => {
@@ -292,7 +284,7 @@ describe('the mode', () => {
     for (const mode of [isStepByStep, !isStepByStep]) {
       testStore.actions.setStepByStep(mode);
       await settle();
-      const { state } = await reload(testStore);
+      const { state } = await reloadPage(testStore);
       await eventually(() => expect(state()).toMatchObject({ phase: 'ready', isStepByStep: mode }));
     }
   });
@@ -319,6 +311,6 @@ describe('the mode', () => {
     await eventually(() => expect(testStore.state()).toMatchObject({ phase: 'ready', isStepByStep: true }));
     testStore.environment.navigateToHash(CLUSTER);
     await eventually(() => expect(testStore.state()).toMatchObject({ serverCount: 3, isStepByStep: false }));
-    expect((await reload(testStore)).state()).toMatchObject({ serverCount: 3, isStepByStep: false });
+    expect((await reloadPage(testStore)).state()).toMatchObject({ serverCount: 3, isStepByStep: false });
   });
 });

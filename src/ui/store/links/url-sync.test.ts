@@ -241,7 +241,7 @@ describe('the URL', () => {
     });
     expect(secondVisit.state()).toMatchObject({
       currentTime: state().currentTime,
-      previousRun: null,
+      offeredRun: null,
       notices: [],
       playing: false,
     });
@@ -261,10 +261,10 @@ describe('the URL', () => {
       fakeEnvironment.hash = hash.slice(1);
     });
     await linkVisit.environment.advance(1000);
-    expect(linkVisit.state()).toMatchObject({ previousRun: null });
+    expect(linkVisit.state()).toMatchObject({ offeredRun: { commandCount: 1 } });
     const { state, actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = store));
-    expect(state()).toMatchObject({ previousRun: { commandCount: 1 } });
-    actions.continuePreviousRun();
+    expect(state()).toMatchObject({ offeredRun: { commandCount: 1 } });
+    actions.continueKeptRun();
     await eventually(() => expect(state().servers[2]).toMatchObject({ status: 'down' }));
   });
 });

@@ -32,12 +32,13 @@ export function createDetour({
   player,
   runSerializer,
   runs,
+  keptRun,
   lessons,
   stepActions,
 }: PresenterDependencies) {
   const { getState, setState } = store;
   /** The last what-if that started from each picture. */
-  const keptRuns = new WeakMap<object, { readonly start: StoredRun; readonly end: StoredRun }>();
+  const lastWhatIfs = new WeakMap<object, { readonly start: StoredRun; readonly end: StoredRun }>();
   /** Where the open what-if started. */
   let whatIfStart: StoredRun | null = null;
 
@@ -111,14 +112,15 @@ export function createDetour({
         const source =
           lesson.reader?.endingSources.get(slideAt(lesson.lesson, lesson.position).runName) ?? lesson.reader?.source;
         const { at, events } = run;
-        const kept = source && keptRuns.get(pictureOf(lesson))?.end;
-        if (!(await switchTo(kept ?? (source ? { ...source, at, events } : run), true))) return;
+        const lastWhatIf = source && lastWhatIfs.get(pictureOf(lesson))?.end;
+        if (!(await switchTo(lastWhatIf ?? (source ? { ...source, at, events } : run), true))) return;
         whatIfStart = source ? run : null;
         setState({ placeToReturnTo: { lesson, run: null, isSelfStudy: true }, isScenarioStarted: true });
         // The captions of the later steps would be false after the reader's own. Undo brings those steps back.
         const laterCommands = source?.run.commands.slice(run.run.commands.length) ?? [];
         const [nextStepId] = laterCommands.flatMap(({ name, args }) => (name === 'step' ? args.id : []));
-        if (nextStepId !== undefined && !kept) await stepActions.deleteStep(nextStepId, true);
+        if (nextStepId !== undefined && !lastWhatIf)
+          await keptRun.prepareRun(() => stepActions.deleteStep(nextStepId, true));
         return;
       }
       const placeToReturnTo = {
@@ -129,16 +131,17 @@ export function createDetour({
         start: { moment: run.recordedEnd, commands: run.run.commands, seed: run.run.seed },
       };
       if (presenting && page === 'run') {
-        const presentedRun = lesson === null && { presentedRun: runs.setAside() };
+        const presentedRun = lesson === null && { presentedRun: runs.setAside('presentation') };
         setState({
           placeToReturnTo: { ...placeToReturnTo, ...presentedRun },
           isWhatIf: true,
           isPlanOutlineOpen: false,
         });
         // A slide's run can move on, for example during its animation.
-        const kept = keptRuns.get(pictureOf(lesson));
+        const lastWhatIf = lastWhatIfs.get(pictureOf(lesson));
         whatIfStart = run;
-        if (await switchTo(kept && deepEqual(kept.start, run) ? kept.end : run, false)) presentAsWhatIf();
+        if (await switchTo(lastWhatIf && deepEqual(lastWhatIf.start, run) ? lastWhatIf.end : run, false))
+          presentAsWhatIf();
         return;
       }
       whatIfStart = null;
@@ -153,7 +156,7 @@ export function createDetour({
       const { lesson, run, presentedRun, isSelfStudy, isPlanOutlineOpen = false } = placeToReturnTo;
       // The presenter may have opened an unrelated run in the Playground.
       if (whatIfStart && openLesson === null && shown && startsWith(shown, whatIfStart.run))
-        keptRuns.set(pictureOf(lesson), { start: whatIfStart, end: runSerializer.getCurrent()! });
+        lastWhatIfs.set(pictureOf(lesson), { start: whatIfStart, end: runSerializer.getCurrent()! });
       whatIfStart = null;
       const pendingProblem = lesson
         ? reopen(lesson)

@@ -6,7 +6,7 @@ import { tellScenario } from '#workers/simulation/queries/figures.ts';
 import { figureQueryOf } from '#ui/components/slide/figure-query.ts';
 import { leaveReader } from '../testing/scenarios.ts';
 import { openLinkOf, reload, settle, take } from '../testing/steps.ts';
-import { startTestStore, type TestStore } from '../testing/test-store.ts';
+import { reloadPage, startTestStore, type TestStore } from '../testing/test-store.ts';
 
 const START = 'title: A story\nservers: A B C\nstart A as leader in term 1\n';
 const STORY = `${START}show: y
@@ -95,7 +95,8 @@ test('a slide shows what the checks are about, also after a reload and from a li
   expect(await lastStillOf(author)).toMatchObject(shown);
   expect(await lastStillOf(await openLinkOf(await openLinkOf(author)))).toMatchObject(shown);
   expect(await lastStillOf(author, true)).toMatchObject({ fields: [], clients: [] });
-  expect(await lastStillOf(await reload(author))).toMatchObject(shown);
+  await author.actions.flushUrl();
+  expect(await lastStillOf(await reloadPage(author))).toMatchObject(shown);
 });
 
 test('a slide shows what the title mentions, as the figure does', async () => {

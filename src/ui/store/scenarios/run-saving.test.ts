@@ -18,7 +18,8 @@ test('the latest version of an unsaved run outlasts a lesson and a reload, until
   first.actions.saveRun();
   first.actions.editCaption({ note: 'Final' });
   await first.actions.openLesson('a-majority');
-  expect(first.state().replacedRun?.scenario?.story).toMatchObject([{ note: 'Final' }]);
+  first.actions.leaveLesson();
+  expect(first.state().offeredRun).toMatchObject({ noteCount: 1, unsavedTitle: 'Raft: 5 servers' });
   first.environment.closePage();
 
   const second = await startTestStore((environment) => (environment.localStorage = first.environment.localStorage));

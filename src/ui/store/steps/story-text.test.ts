@@ -7,7 +7,7 @@ import { readSnapshot, writeSnapshot } from '../backup/snapshot.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
 import { eventually } from '../testing/eventually.ts';
 import { openLinkOf, reload, settle, take } from '../testing/steps.ts';
-import { startTestStore, type TestStore } from '../testing/test-store.ts';
+import { reloadPage, startTestStore, type TestStore } from '../testing/test-store.ts';
 
 const STORY = `servers: A B C
 options: no noop
@@ -214,9 +214,7 @@ describe('unfinished text', () => {
     const page = await open(STORY);
     await page.actions.flushUrl();
     await type(page, `${STORY}\ncrash A\nel`);
-    const { hash, localStorage } = page.environment;
-    page.environment.closePage();
-    const reloaded = await startTestStore((environment) => Object.assign(environment, { hash, localStorage }));
+    const reloaded = await reloadPage(page);
     await expectText(reloaded, `${STORY}\ncrash A\nel`);
   });
 
@@ -224,7 +222,9 @@ describe('unfinished text', () => {
     const page = await open(STORY);
     await type(page, UNREADABLE);
     await page.actions.openStoryText();
-    expect(page.state().replacedRun?.scenario?.typedText).toBe(UNREADABLE);
+    expect(page.state().offeredRun).toMatchObject({ unsavedTitle: expect.any(String) });
+    await page.actions.continueKeptRun();
+    await expectText(page, UNREADABLE);
   });
 
   test('is saved whole from the editor, and Share’s recording of its beginning doesn’t overwrite that', async () => {

@@ -128,7 +128,7 @@ test.each<[string, (store: TestStore) => void]>([
   expect(state().recordedEnd.now).toBeLessThan(OPENING_END);
   environment.closePage();
   const secondVisit = await startTestStore((next) => (next.localStorage = storage));
-  expect(secondVisit.state().previousRun).toBeNull();
+  expect(secondVisit.state().offeredRun).toBeNull();
 });
 
 test('a rejected command, and a tab beside a selection, leave the opening as it was', async () => {
@@ -161,7 +161,7 @@ test('a command on a selected server plays on, and only that command is the user
   environment.closePage();
 
   const secondVisit = await startTestStore((next) => (next.localStorage = storage));
-  expect(secondVisit.state().previousRun).toMatchObject({ commandCount: 1 });
+  expect(secondVisit.state().offeredRun).toMatchObject({ commandCount: 1 });
   expect(secondVisit.state().run!.commands).toEqual([]);
 });
 

@@ -70,6 +70,8 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
   const analysisElement = useRef<HTMLElement>(null);
   /** The number of servers up to the last non-empty log. Later servers also vote, so a notice points them out. */
   const usedRowCount = draft.findLastIndex(({ text }) => text.trim() !== '') + 1;
+  /** The user has typed or pasted any other logs. */
+  const givenDraft = useRef(draft);
   const changeForm = (newForm: LogEditorForm, paste: PastedLogs | null = null) => {
     setForm(newForm);
     setLastPaste(paste);
@@ -78,6 +80,7 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
   };
   const startWith = (newForm: LogEditorForm, { isPuzzle }: { readonly isPuzzle: boolean }) => {
     changeForm(newForm);
+    givenDraft.current = newForm.draft;
     setHidesAnswers(isPuzzle);
     setPuzzleNumber((number) => number + 1);
   };
@@ -229,7 +232,7 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
             variant="primary"
             unavailable={problems.length > 0}
             aria-describedby="start-note"
-            onClick={() => void startRun(draft, analysis)}
+            onClick={() => void startRun(draft, analysis, draft !== givenDraft.current)}
           >
             {logEditorText.start}
           </Button>
@@ -261,8 +264,9 @@ function scrollToAndFocus(section: HTMLElement): void {
 }
 
 /** Starts a run from the logs, and closes the editor once the run has loaded. */
-async function startRun(draft: LogsDraft, { logs }: DraftAnalysis): Promise<void> {
-  await actions.startWithLogs(logs.map(({ currentTerm, log }, i) => ({ currentTerm, log, down: draft[i]!.isDown })));
+async function startRun(draft: LogsDraft, { logs }: DraftAnalysis, areTyped: boolean): Promise<void> {
+  const servers = logs.map(({ currentTerm, log }, i) => ({ currentTerm, log, down: draft[i]!.isDown }));
+  await actions.startWithLogs(servers, { areTyped });
   actions.setPage('run');
 }
 

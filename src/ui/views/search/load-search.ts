@@ -58,6 +58,10 @@ async function openPlayground(): Promise<void> {
   else actions.setPage(PLAYGROUND_PAGE);
 }
 
+async function openKeptRunOrPlayground(): Promise<void> {
+  if (!(await actions.returnToKeptRun())) await openPlayground();
+}
+
 function open({ kind, id }: EntryText): void {
   const [, name = '', part] = id.split('/');
   if (kind === 'manual') window.open(id);
@@ -67,7 +71,7 @@ function open({ kind, id }: EntryText): void {
   else if (kind === 'question') actions.setPage('quiz', `${name}/${part ?? 1}`);
   else if (kind === 'rule') void openPlayground().then(() => actions.openRule(name as RuleId));
   else if (kind !== 'page') actions.setPage('help', id);
-  else if (name === PLAYGROUND_PAGE) void openPlayground();
+  else if (name === PLAYGROUND_PAGE) void openKeptRunOrPlayground();
   else if (name === 'modelChecker') actions.openModelChecker();
   else if (name === 'essay') window.location.assign(ESSAY_PATH);
   else if (name === 'editor') void actions.openStoryText();

@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
+import { useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { Button, Dialog } from '#ui/kit/controls/index.ts';
 import { formatClock } from '#narration/core/numbers.ts';
 import { actions, type LinkStart, useStore } from '#ui/store/index.ts';
@@ -6,8 +6,9 @@ import { QR_MAX_READABLE_VERSION, encodeQrCode } from '#ui/components/sharing/qr
 import { QrPicture } from '#ui/components/sharing/QrPicture.tsx';
 import { DownloadFallback } from './ExportSection.tsx';
 import { BaseUrlSection, LinkTargetPicker } from './LinkSection.tsx';
-import { useShareLink } from '#ui/hooks/use-share-link.ts';
-import { linkTargetsIn, linkTitle, setQrCodeTarget, qrCodeTarget } from './link-targets.ts';
+import { usePauseAndMomentKey, useShareLink } from '#ui/hooks/use-share-link.ts';
+import { useAsyncResult } from '#ui/components/page/use-async-result.ts';
+import { defaultLinkTarget, linkTargetsIn, linkTitle, setQrCodeTarget, qrCodeTarget } from './link-targets.ts';
 import { useCloseOnPresenterRemoteKey } from './use-close-on-presenter-remote-key.ts';
 import { shareText } from './text.ts';
 import styles from './share.module.css';
@@ -64,7 +65,13 @@ const MAX_TYPABLE_URL_LENGTH = 100;
 
 /** Shows the QR code large enough to scan from across a room, with the URL and a description of what it opens. */
 export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
-  const [opensAt, setOpensAt] = useState(() => qrCodeTarget(useStore.getState()));
+  const [chosenTarget, setOpensAt] = useState(() => qrCodeTarget(useStore.getState()));
+  const momentKey = usePauseAndMomentKey();
+  const needsSlides = chosenTarget === null && momentKey !== '';
+  const [slides] = useAsyncResult(
+    useCallback(async () => (needsSlides ? actions.fetchToldStory() : undefined), [needsSlides]),
+  );
+  const opensAt = useStore((state) => chosenTarget ?? defaultLinkTarget(state, slides));
   // Clear the target that `showFullScreen` set, so that opening this dialog with its shortcut shows the default link.
   useEffect(() => setQrCodeTarget(null), []);
   const [editsBaseUrl, setEditsBaseUrl] = useState(false);

@@ -2,7 +2,7 @@
 import type { Branches, HistoryOptions } from '#history/index.ts';
 import { RpcError } from '../../rpc/server.ts';
 import type { Frame, FrameViewport } from '#frame/types.ts';
-import type { SimulationErrorKind } from '../protocol.ts';
+import type { RunHolder, SimulationErrorKind } from '../protocol.ts';
 import {
   buildSessionFrame,
   type SessionChangeResult,
@@ -14,7 +14,7 @@ export interface MethodContext {
   /** Null until a run is opened. */
   session: SimulationSession | null;
   /** A run that was left for a while, with what a replay would lose: its edits to undo, and everything to redo. */
-  runSetAside: { readonly id: number; readonly branches: Branches } | null;
+  readonly runsSetAside: Map<RunHolder, { readonly id: number; readonly branches: Branches }>;
   /** Takes a budget in milliseconds, and returns a function that says whether that much wall time has passed. */
   readonly startDeadline: StartDeadline;
   /** These apply to every run that is opened or played. */
@@ -23,7 +23,7 @@ export interface MethodContext {
 
 export const createMethodContext = (wallClock: () => number, historyOptions: HistoryOptions): MethodContext => ({
   session: null,
-  runSetAside: null,
+  runsSetAside: new Map(),
   historyOptions,
   startDeadline(budget) {
     const deadline = wallClock() + budget;

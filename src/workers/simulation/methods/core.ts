@@ -60,15 +60,15 @@ export function createCoreMethods(context: MethodContext) {
   }
 
   function resumeRun({ setAsideId }: OpenRunOptions, run: Run): Frame | null {
-    const { runSetAside } = context;
-    if (runSetAside === null || runSetAside.id !== setAsideId) return null;
-    context.runSetAside = null;
-    return startSession(runSetAside.branches, run, []);
+    // A presented run can also be the kept one.
+    const matches = [...context.runsSetAside].filter(([, { id }]) => id === setAsideId);
+    for (const [holder] of matches) context.runsSetAside.delete(holder);
+    return matches[0] ? startSession(matches[0][1].branches, run, []) : null;
   }
 
   return {
-    setRunAside({ id }) {
-      context.runSetAside = { id, branches: requireSession(context).branches };
+    setRunAside({ id, holder }) {
+      context.runsSetAside.set(holder, { id, branches: requireSession(context).branches });
       return null;
     },
     openRun(params) {

@@ -5,6 +5,7 @@
  */
 import { isDisabledRuleId } from '#raft/disabled-rules/index.ts';
 import { renameBranch } from '#history/branches/management.ts';
+import { TOO_MANY_BRANCHES } from '#history/branches/issue-command.ts';
 import { openCounterexample } from '#history/branches/counterexample.ts';
 import { redo, undo } from '#history/branches/undo.ts';
 import { nextToRedo, nextToUndo } from '#history/branches/undoable.ts';
@@ -23,7 +24,6 @@ import type { EventId, SimEvent } from '#sim/state/types.ts';
 import type { EventRow } from '#history/describe/types.ts';
 import { isOptionId } from '#sim/settings/options.ts';
 import { traceSlice } from '#formats/trace/writer.ts';
-import { TOO_MANY_BRANCHES } from '../session/commands.ts';
 import { eventDetail } from '../queries/event-detail.ts';
 import { messageDetail } from '../queries/message-detail.ts';
 import { findEvent, runUntilEvent, runSearchSlice } from '../session/event-search.ts';

@@ -19,6 +19,7 @@ import { exampleEndingAt } from '#history/steps/example-ends.ts';
 import { fingerprintOf } from '#history/steps/fingerprint.ts';
 import { nextStepIn, takeNextStep } from '#history/steps/next-step.ts';
 import { listStepRows, type StepRow } from '#history/steps/rows.ts';
+import { forkAtPresent, takeStepAtPresent } from '#history/steps/step-at-present.ts';
 import { randomChoice } from '#sim/steps/random-choice.ts';
 import { parseRun } from '#sim/run-parser.ts';
 import type { StepCommand, World } from '#sim/state/world.ts';
@@ -39,7 +40,7 @@ import {
   withoutPlaybackLimit,
 } from '../session/session.ts';
 import { clearHiddenMessages } from '../steps/hidden-messages.ts';
-import type { ListedStep, StepFrame, StepPreview, StepRowChange, StepView } from '../steps/types.ts';
+import type { ListedStep, StepFrame, StepPlace, StepPreview, StepRowChange, StepView } from '../steps/types.ts';
 import { buildStepView } from '../steps/view.ts';
 import { type MethodContext, moveMethod, requireSession, SimulationError } from './context.ts';
 
@@ -91,7 +92,10 @@ export function createStepMethods(context: MethodContext) {
       const result = preview && tryStep(history(), preview);
       return result?.ok ? { ...buildStepView(result.history, Infinity), next: null } : viewOfPresent(since);
     },
-    previewSteps: ({ steps }) => steps.map((step) => previewStep(history(), step)),
+    previewSteps({ steps, isAtPresent }) {
+      const source = isAtPresent ? forkAtPresent(history()) : history();
+      return steps.map((step) => previewStep(source, step));
+    },
     replayStepsFrom({ start }) {
       const parsed = parseRun(start);
       if (!parsed.ok) throw new SimulationError('badRun', parsed.problem);
@@ -144,9 +148,10 @@ function edit(session: SimulationSession, change: () => EditResult): SessionChan
   });
 }
 
-function takeStepOrCommand(session: SimulationSession, newStep: NewStep): EditResult {
+function takeStepOrCommand(session: SimulationSession, { isAtPresent, ...newStep }: NewStep & StepPlace): EditResult {
   const step = withMessageAddress(currentHistory(session).world, newStep.step);
-  return step === null ? { ok: false, problem: NO_SUCH_MESSAGE } : takeStep(session.branches, { ...newStep, step });
+  if (step === null) return { ok: false, problem: NO_SUCH_MESSAGE };
+  return (isAtPresent ? takeStepAtPresent : takeStep)(session.branches, { ...newStep, step });
 }
 
 /** The page names a message by its id, as a command does. */

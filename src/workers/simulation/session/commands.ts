@@ -3,6 +3,7 @@
  * of a result says which events the next update for the page describes: 'all', or only 'key' events such as elections.
  */
 import { issueOnBranch, branchInfos, removeBranch, renameBranch, showBranch } from '#history/index.ts';
+import { TOO_MANY_BRANCHES } from '#history/branches/issue-command.ts';
 import { forkHistory } from '#history/record/fork.ts';
 import { type CommandArgs, commandRejection, parseCommand } from '#sim/index.ts';
 import type { BranchChange } from '../protocol.ts';
@@ -13,8 +14,6 @@ import {
   type SimulationSession,
   bumpHistoryVersion,
 } from './session.ts';
-
-export const TOO_MANY_BRANCHES = 'This run has the maximum number of branches. Remove a branch, then try again.';
 
 /** Runs a command. A command before the end of the recorded run starts a new branch. */
 export function runCommand(

@@ -11,7 +11,7 @@ import { Picture } from '../Picture.tsx';
 const isOutOfTime = () => false;
 const methods = createSceneMethods({
   session: null,
-  runSetAside: null,
+  runsSetAside: new Map(),
   startDeadline: () => isOutOfTime,
   historyOptions: {},
 });

@@ -9,7 +9,7 @@ import type { State } from '#ui/store/state.ts';
 /** Besides `appWideActions`, the app keeps these. Every other action applies to the run of the student's code. */
 const APP_ACTIONS = [
   ...(['setTheme', 'setReducedMotion', 'setCharacterShortcutsEnabled', 'setAnnouncementLevel'] as const),
-  ...(['continuePreviousRun', 'discardPreviousRun', 'openDialog'] as const),
+  'openDialog' as const,
   // The Playground calls this as it is hidden, when the guest is already shown.
   'setScenarioQuestionOpen' as const,
 ] satisfies (keyof Actions)[];
