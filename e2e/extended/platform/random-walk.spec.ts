@@ -28,6 +28,14 @@ const at =
     for (const key of keys) await walk.press(key);
   };
 
+/** The keys change the run, which the rest of the walk must keep. */
+const afterWork =
+  (address: string, keys: readonly string[], nextHash: string): Start =>
+  async (walk, page) => {
+    await at(address, ...keys)(walk, page);
+    await walk.follow(nextHash);
+  };
+
 /** Only a button starts a plan, so this stores the place to which a reload returns. */
 const presentPlan: Start = async (walk, page) => {
   await walk.open('#teach');
@@ -57,6 +65,9 @@ const STARTS: Readonly<Record<string, Start>> = {
   'a presented plan': presentPlan,
   'a presented lesson': at('#lesson/commit-index/late-message', 'F'),
   'a presented cluster': at('#cluster?seed=3', 'F'),
+  'a lesson after a live run': afterWork('#cluster?seed=77', ['Space', '1', 'c'], '#lesson/split-vote'),
+  'a story after a paused run': afterWork('#cluster?seed=78', ['2', 'c'], '#split-vote'),
+  'Teach after a live run': afterWork('#cluster?seed=79', ['3', 'c', 'Space'], '#teach'),
 };
 
 test.use({ acceptDownloads: false });

@@ -8,7 +8,15 @@ import {
   type RandomSource,
 } from '#sim/random-runs/random-source.ts';
 import { loadingText } from '#ui/components/loading/text.ts';
+import { checkKeptRun } from './kept-run.ts';
 import { installPageControl } from './page-control.ts';
+import {
+  readRunActivity,
+  resetRunActivity,
+  type RunActivity,
+  type RunOutline,
+  trackRunActivity,
+} from './run-activity.ts';
 import { chooseControl, readScreen, type Screen, trackFocus } from './screen.ts';
 
 const ACTION_WEIGHTS = { control: 50, commonKey: 16, shortcut: 16, back: 8, forward: 2, reload: 3, resize: 3, wait: 2 };
@@ -65,6 +73,8 @@ export class RandomWalk {
   private downloadCount = 0;
   /** What the last step has left. */
   private screen!: Screen;
+  /** The last run that the walk has changed, if it knows that. */
+  private work: RunOutline | null = null;
 
   constructor(page: Page, seed: number, pageErrors: readonly string[]) {
     this.page = page;
@@ -86,6 +96,7 @@ export class RandomWalk {
     page.on('popup', (popup) => void popup.close());
     // With a listener, the browser opens no window to choose a file.
     page.on('filechooser', () => {});
+    await page.addInitScript(trackRunActivity);
     await page.addInitScript(installPageControl, this.seed);
     await page.addInitScript(trackFocus);
     const size = oneIn(3, random) ? pickRandom(SIZES, random) : SIZES[0]!;
@@ -100,6 +111,10 @@ export class RandomWalk {
   }
 
   press = (key: string): Promise<void> => this.take(this.keyStep(key));
+
+  /** Follows a link, as if the user had pasted it into the address bar. */
+  follow = (hash: string): Promise<void> =>
+    this.take({ description: `Go to ${hash}`, mayClearFocus: true, perform: () => this.page.goto(`./${hash}`) });
 
   reload = (): Promise<void> => this.take(this.reloadStep());
 
@@ -184,16 +199,22 @@ export class RandomWalk {
 
   private async take(step: Step): Promise<void> {
     this.steps.push(step.description);
-    const before = step.loadsPage ? null : await this.page.evaluate(readScreen);
+    const before = step.loadsPage ? null : await this.readPage();
+    if (before) await this.page.evaluate(resetRunActivity);
     await step.perform();
     const deadline = Date.now() + RECOVERY_MS;
     for (let round = 0; ; round++) {
       await this.settle(TICKS_MS);
-      this.screen = await this.page.evaluate(readScreen);
-      const fault = this.findLastingFault() ?? findPassingFault(step, before, this.screen);
-      if (fault === undefined) return;
+      const after = (this.screen = await this.readPage());
+      const { work, fault: lostWork } = checkKeptRun(this.work, before, after);
+      const fault = this.findLastingFault() ?? findPassingFault(step, before, after) ?? lostWork;
+      if (fault === undefined) return void (this.work = work);
       if ((round >= RECOVERY_ROUNDS && Date.now() > deadline) || this.findLastingFault()) throw new Error(fault);
     }
+  }
+
+  private async readPage(): Promise<Screen & RunActivity> {
+    return { ...(await this.page.evaluate(readScreen)), ...(await this.page.evaluate(readRunActivity)) };
   }
 
   private findLastingFault(): string | undefined {
