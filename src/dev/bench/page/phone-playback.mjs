@@ -1,4 +1,5 @@
-// Measures the frames that a phone drops after Play, during the first election and the heartbeats that follow it.
+// Measures the frames that a phone drops after Play, during the first election and the heartbeats that follow it,
+// and while the user adds to a long run, whose URL is then written again and again.
 import { withBuilds } from '../harness/app-runner.mjs';
 import { medianRow } from '../harness/median-row.mjs';
 import { PHONE, throttleCpu } from './devices.mjs';
@@ -9,6 +10,9 @@ export const title = 'Playback on a phone at Auto speed, software rendering, 4x 
 /** The first input makes the page preload its menus and dialogs, which isn't part of playback. */
 const WARM_UP_MS = 2000;
 const MEASURE_MS = 6000;
+
+const ACTION_COUNT = 1000;
+const ACTION_INTERVAL_MS = 500;
 
 const CASES = [5, 9].flatMap((servers) => [true, false].map((isPanelOpen) => ({ servers, isPanelOpen })));
 
@@ -30,7 +34,11 @@ export function measure({ otherBuild, rounds }) {
         medianRow(`${name}: main thread busy`, '%', pairs, ({ busyPercent }) => busyPercent),
       );
     }
-    return rows;
+    const name = `${ACTION_COUNT.toLocaleString('en-US')} actions, and two more each second`;
+    const pairs = [];
+    for (let round = 0; round < rounds; round++)
+      pairs.push(await measureBuilds(name, PHONE, (page, { url }) => recordActions(page, `${url}#cluster?seed=1`)));
+    return [...rows, medianRow(`${name}: dropped frames`, '%', pairs, ({ frames }) => droppedFramePercent(frames))];
   });
 }
 
@@ -47,5 +55,25 @@ async function recordPlayback(page, link, isPanelOpen) {
   await page.getByRole('button', { name: 'Play', exact: true }).tap();
   await page.waitForTimeout(WARM_UP_MS);
   await throttleCpu(page);
+  return recordFrameTimes(page, MEASURE_MS);
+}
+
+/**
+ * @param {import('playwright').Page} page
+ * @param {string} link
+ */
+async function recordActions(page, link) {
+  await page.goto(link);
+  await page.getByRole('button', { name: 'Play', exact: true }).tap();
+  const write = page.getByRole('button', { name: 'Client write' });
+  await write.evaluate(async (/** @type {HTMLElement} */ button, count) => {
+    for (let i = 0; i < count; i++) await new Promise(requestAnimationFrame).then(() => button.click());
+  }, ACTION_COUNT);
+  await page.waitForTimeout(WARM_UP_MS);
+  await throttleCpu(page);
+  await write.evaluate(
+    (/** @type {HTMLElement} */ button, ms) => void setInterval(() => button.click(), ms),
+    ACTION_INTERVAL_MS,
+  );
   return recordFrameTimes(page, MEASURE_MS);
 }
