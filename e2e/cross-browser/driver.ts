@@ -28,7 +28,7 @@ export function typingActions(text: string): readonly object[] {
 }
 
 /** The text of the first matching element, or '' if there is none. */
-export const textAt = (browser: BrowserDriver, xpath: string): Promise<string> =>
+export const textAt = (browser: Pick<BrowserDriver, 'evaluate'>, xpath: string): Promise<string> =>
   browser.evaluate(`document.evaluate(${JSON.stringify(xpath)}, document, null, XPathResult.STRING_TYPE).stringValue`);
 
 /**

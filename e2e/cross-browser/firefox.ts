@@ -4,7 +4,7 @@
  */
 import { spawn } from 'node:child_process';
 import { on, once } from 'node:events';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'playwright/test';
 import { WebSocket } from 'ws';
@@ -30,8 +30,7 @@ export async function launchFirefox(): Promise<BrowserDriver | undefined> {
   const path = existsSync(MACOS_FIREFOX) ? MACOS_FIREFOX : findOrInstall(['firefox-esr', 'firefox'], 'firefox-esr');
   if (path === undefined) return undefined;
 
-  const profile = test.info().outputPath('profile');
-  mkdirSync(profile);
+  const profile = mkdtempSync(test.info().outputPath('profile'));
   writeFileSync(join(profile, 'user.js'), NO_BACKGROUND_TRAFFIC);
   const port = await freePort();
   const args = ['--headless', '--profile', profile, `--remote-debugging-port=${port}`, 'about:blank'];

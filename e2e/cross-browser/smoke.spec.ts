@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { expect, test } from 'playwright/test';
+import { expect, type Page, test } from 'playwright/test';
 import { repositoryRoot } from '#dev/setup/install.mjs';
 import { type BrowserDriver, textAt } from './driver.ts';
 import { launchFirefox } from './firefox.ts';
+import { expectAddressAfterQuickActions } from './quick-actions.ts';
 import { launchWebKit } from './webkit.ts';
 
 const STEPS = '//aside[@aria-label="Steps"]';
@@ -76,6 +77,14 @@ for (const { name, launch, requiredPrograms } of [
   { name: 'Firefox', launch: launchFirefox, requiredPrograms: 'firefox or firefox-esr' },
   { name: 'WebKit', launch: launchWebKit, requiredPrograms: 'WebKitWebDriver and Xvfb' },
 ]) {
+  /** Each launch has a fresh profile. */
+  async function withBrowser(use: (browser: BrowserDriver) => Promise<void>): Promise<void> {
+    const browser = await launch();
+    test.skip(browser === undefined && !process.env['CI'], `This test needs ${requiredPrograms} on the PATH.`);
+    if (browser === undefined) throw new Error(`In CI, this test needs ${requiredPrograms} on the PATH.`);
+    await use(browser).finally(() => browser.close());
+  }
+
   test(`${name} plays Figure 8 to the end, reaches the CLI’s state hash, exports its figure, restores a backup, solves a level, and runs Write Raft`, async ({
     baseURL,
   }) => {
@@ -86,10 +95,7 @@ for (const { name, launch, requiredPrograms } of [
     ]).toString();
     expect(cliOutput).toMatch(STATE_HASH);
 
-    const browser = await launch();
-    test.skip(browser === undefined && !process.env['CI'], `This test needs ${requiredPrograms} on the PATH.`);
-    if (browser === undefined) throw new Error(`In CI, this test needs ${requiredPrograms} on the PATH.`);
-    try {
+    await withBrowser(async (browser) => {
       await browser.open(`${baseURL}/#figure-8?view=cluster`);
       await expect.poll(() => textAt(browser, NEXT_STEP)).toBe('Next');
       await browser.click(NEXT_STEP);
@@ -117,8 +123,19 @@ for (const { name, launch, requiredPrograms } of [
       await restoreAndBackUp(browser, baseURL!);
       await solveFirstLevel(browser, baseURL!);
       await runWriteRaft(browser, baseURL!);
-    } finally {
-      await browser.close();
-    }
+    });
   });
+
+  test(`in ${name}, the address has a playing run’s quick actions`, ({ baseURL }) =>
+    withBrowser((browser) => expectAddressAfterQuickActions(browser, withBrowser, baseURL!)));
 }
+
+test('in Chromium, the address has a playing run’s quick actions', async ({ page, browser, baseURL }) => {
+  const driverOf = (tab: Page) => ({
+    open: async (url: string) => void (await tab.goto(url)),
+    evaluate: (expression: string) => tab.evaluate<string>(expression),
+  });
+  const recipient = await browser.newPage();
+  await expectAddressAfterQuickActions(driverOf(page), (use) => use(driverOf(recipient)), baseURL!);
+  await recipient.close();
+});

@@ -32,7 +32,7 @@ test('an instructor’s notes outlast another run, and a correction reaches the 
   await test.step('a “what if” in a scenario can continue live', async () => {
     await page.goto('./#figure-8?view=cluster');
     await expect(page.getByRole('region', { name: 'Your last run' })).toContainText(
-      '“Raft: 5 servers” has unsaved changes',
+      'under Saved scenarios, as “Raft: 5 servers”',
     );
     await new StepsPage(page).act(2, 'Crash');
     await expect(cluster.server(2)).toHaveAccessibleName(/down/);
