@@ -47,6 +47,12 @@ test('prepared steps outlast a class, a lesson and another cluster', async ({ pa
     await expectPreparedRun();
   });
 
+  await test.step('Exit lesson', async () => {
+    await page.goto('./#lesson/split-vote');
+    await cluster.button('Exit lesson').click();
+    await expectPreparedRun();
+  });
+
   await test.step('Search', async () => {
     await page.goto('./#lesson/normal-election');
     await expect(cluster.button('Exit lesson')).toBeVisible();

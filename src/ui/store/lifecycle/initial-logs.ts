@@ -25,7 +25,7 @@ export function createInitialLogs({ environment, notices, runs }: Dependencies) 
     async startWithLogs(servers: readonly StartingServer[], { areTyped = false } = {}): Promise<void> {
       const { run, recordedEnd } = createRunWithLogs(environment.randomSeed(), servers);
       const storedRun = { ...toStoredRun(run), events: recordedEnd.events, recordedEnd };
-      const problem = await runs.switchToPrebuiltRun(storedRun, { isChange: areTyped });
+      const problem = await runs.switchToPrebuiltRun(storedRun, { isUsersWork: areTyped });
       if (problem !== '') notices.show('problem', storeText.runRejected(problem));
     },
   };

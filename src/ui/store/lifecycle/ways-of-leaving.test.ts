@@ -21,7 +21,7 @@ const thenPlayground =
   async (page) => {
     const tab = await leave(page);
     await eventually(() => expect(tab.state().lesson !== null || tab.state().page !== 'run').toBe(true));
-    expect(await tab.actions.returnToKeptRun()).toBe(true);
+    expect(await tab.actions.returnFromSlides()).toBe(true);
     expect(tab.state().playing).toBe(false);
     return tab;
   };

@@ -6,6 +6,7 @@ import { writeLessonLink } from '#formats/link/readable/writer.ts';
 import type { RepairedLink } from '#formats/link/repair/repair.ts';
 import type { ParsedLink, SharedRun } from '#formats/link/types.ts';
 import { WHOLE_STORY, writeSlideLink } from '#formats/link/slide-link.ts';
+import type { StoreEnvironment } from '../environment.ts';
 import { type LessonState, showsWholeStory } from '../lessons/state.ts';
 import type { RunState } from '../run/state.ts';
 import type { ViewState } from '../view/state.ts';
@@ -35,6 +36,10 @@ export const FIELDS_AFFECTING_URL = [
   'shownModelCheck',
   'lesson',
 ] as const satisfies readonly (keyof State)[];
+
+/** Whether this tab has shown the current history entry before, as after a reload, Back or Forward. */
+export const isKnownEntry = (environment: Pick<StoreEnvironment, 'wasEntryStepByStep'>): boolean =>
+  environment.wasEntryStepByStep() !== undefined;
 
 /** Returns the hash of the open lesson without the `#`, or null if no lesson with a URL is open. */
 export function writeLessonHash({ lesson }: Pick<State, 'lesson'>): string | null {

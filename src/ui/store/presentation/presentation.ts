@@ -35,7 +35,7 @@ export interface PresenterDependencies {
   readonly pages: Pick<PageActions, 'openModelChecker'>;
   readonly runSerializer: Pick<RunSerializer, 'getCurrent'>;
   readonly runs: Pick<Runs, 'load' | 'switchTo' | 'setAside'>;
-  readonly keptRun: Pick<KeptRun, 'prepareRun'>;
+  readonly keptRun: Pick<KeptRun, 'ignoreChanges'>;
   readonly lessons: LessonPlayer;
   readonly stepActions: { deleteStep(id: number, includesLaterSteps: boolean): Promise<void> };
   readonly syllabusActions: Pick<SyllabusActions, 'fetchLessonCatalog'>;

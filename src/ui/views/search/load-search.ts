@@ -2,6 +2,7 @@
 import { ESSAY_PATH } from '#content/essay/path.ts';
 import type { RuleId } from '#raft/index.ts';
 import { HAS_STATIC_PAGES } from '#ui/components/page/SiteLink.tsx';
+import { openPlayground } from '#ui/components/page/open-playground.ts';
 import { actions, type State, useStore } from '#ui/store/index.ts';
 import { createSearch, type SearchFunction } from './results.ts';
 import { indexEntry } from './text-index.ts';
@@ -53,13 +54,9 @@ const actionEntry = ({
 });
 
 /** An open story takes the Playground's place, so this closes it. */
-async function openPlayground(): Promise<void> {
+async function showOpenRun(): Promise<void> {
   if (useStore.getState().lesson?.reader) await actions.closeReader(PLAYGROUND_PAGE);
   else actions.setPage(PLAYGROUND_PAGE);
-}
-
-async function openKeptRunOrPlayground(): Promise<void> {
-  if (!(await actions.returnToKeptRun())) await openPlayground();
 }
 
 function open({ kind, id }: EntryText): void {
@@ -69,9 +66,9 @@ function open({ kind, id }: EntryText): void {
   else if (kind === 'step') void actions.openLesson(name, { stepId: part! });
   else if (kind === 'scenario') void actions.openScenario(name);
   else if (kind === 'question') actions.setPage('quiz', `${name}/${part ?? 1}`);
-  else if (kind === 'rule') void openPlayground().then(() => actions.openRule(name as RuleId));
+  else if (kind === 'rule') void showOpenRun().then(() => actions.openRule(name as RuleId));
   else if (kind !== 'page') actions.setPage('help', id);
-  else if (name === PLAYGROUND_PAGE) void openKeptRunOrPlayground();
+  else if (name === PLAYGROUND_PAGE) void openPlayground();
   else if (name === 'modelChecker') actions.openModelChecker();
   else if (name === 'essay') window.location.assign(ESSAY_PATH);
   else if (name === 'editor') void actions.openStoryText();
