@@ -30,6 +30,15 @@ test('the nearest container that is left holds the focus of a removed control, u
   expect([results.getAttributeNames(), isFocusLost()]).toEqual([['aria-label'], false]);
 });
 
+test('a control that had the focus before the tracking began passes it on too', async () => {
+  stopTracking();
+  button('Other').focus();
+  stopTracking = trackLastFocus(() => null);
+  button('Other').remove();
+  await waitForRecovery();
+  expect(screen.getByRole('main')).toHaveFocus();
+});
+
 test('a control that becomes disabled passes the focus to its container', async () => {
   button('Delete').disabled = true;
   await waitForRecovery();

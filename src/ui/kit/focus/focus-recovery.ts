@@ -22,11 +22,13 @@ let findFallback: () => HTMLElement | null = () => null;
  */
 export function trackLastFocus(fallback: () => HTMLElement | null): () => void {
   findFallback = fallback;
-  const remember = ({ target }: FocusEvent) => {
+  const remember = ({ target }: Pick<FocusEvent, 'target'>) => {
     if (!(target instanceof HTMLElement || target instanceof SVGElement)) return;
     lastPath = pathOf(target);
     if (!target.closest(OVERLAYS)) lastPagePath = lastPath;
   };
+  // A view's own effect runs earlier, and may have placed the focus already.
+  if (!hasNoFocus()) remember({ target: document.activeElement });
   // A click on the background clears the focus on purpose, so the next dialog must not restore it.
   const forget = ({ target }: MouseEvent) => {
     if (hasNoFocus() && target instanceof Element && !target.closest(OVERLAYS)) lastPath = lastPagePath = [];
