@@ -49,10 +49,11 @@ export function trackRunActivity(): void {
   };
   const record = (changes: Partial<RecordedActivity>): void => void Object.assign(window.runActivity, changes);
 
-  function recordReply(request: SimulationRequest, { run, commands }: Partial<Frame>): void {
+  function recordReply(request: SimulationRequest, { run, commands, historyVersion }: Partial<Frame>): void {
     const { openRun } = window.runActivity;
     const timesOf = (list: readonly { readonly at: number }[]): number[] => list.map(({ at }) => at);
-    if (run) record({ openRun: { seed: run.seed, times: timesOf(run.commands) } });
+    // Other replies than frames can have a run too, such as a task's.
+    if (run && historyVersion !== undefined) record({ openRun: { seed: run.seed, times: timesOf(run.commands) } });
     if (EDIT.test(request.type)) record({ hasEdit: true });
     if (!commands || !openRun) return;
     const changedRun = {

@@ -218,9 +218,10 @@ export class RandomWalk {
   }
 
   private findLastingFault(): string | undefined {
-    const { wording } = this.screen;
+    const { wording, address } = this.screen;
     if (CRASH_TEXT.test(wording)) return `The page shows the crash screen. ${this.pageErrors[0] ?? ''}`;
-    const junk = JUNK.exec(wording)?.[0];
+    // Write Raft explains and shows the values of JavaScript.
+    const junk = JUNK.exec(address.includes('#write-raft') ? wording.replaceAll('null', '') : wording)?.[0];
     return this.pageErrors[0] ?? (junk && `The page shows junk text: ${junk}`);
   }
 
