@@ -1,5 +1,5 @@
 /** Decides whether a run that goes on after its last turning point needs a slide for its end. */
-import { isConnectedToMajority, workingLeaders } from '#sim/analysis/connectivity.ts';
+import { isConnectedToQuorum, connectedLeaders } from '#sim/analysis/connectivity.ts';
 import type { SimNode } from '#sim/state/node.ts';
 import { EventMark } from '#sim/state/types.ts';
 import type { World } from '#sim/state/world.ts';
@@ -31,12 +31,12 @@ const campaignersAfter = (history: History, last: TurningPoint | undefined): rea
 export function hasOpenEnd(history: History, last: TurningPoint | undefined): boolean {
   const { end } = history;
   const kind = last?.main.kind;
-  const isLeaderless = workingLeaders(end).length === 0;
+  const isLeaderless = connectedLeaders(end).length === 0;
   if (endsWithResult(history) || (end.isClockManual && isLeaderless && kind === 'fault')) return true;
   if (end.isClockManual && kind === 'message')
     return campaignersIn(end).some(({ server }) => isLeaderless || server.volatile.role.name === 'candidate');
   const isTold = kind !== undefined && ['unseatings', 'stepDown', 'defeat', 'split'].includes(kind);
-  const mayWin = ({ id }: SimNode): boolean => isConnectedToMajority(end, id);
+  const mayWin = ({ id }: SimNode): boolean => isConnectedToQuorum(end, id);
   return isLeaderless && !isTold && campaignersAfter(history, last).some(mayWin);
 }
 

@@ -1,7 +1,7 @@
 /** Folds what a reader has been told before, or will be told by its result. */
 import type { ServerId } from '#raft/core/types.ts';
 import { campaignIn } from '../news/types.ts';
-import { dividerCounter } from './answers/placement.ts';
+import { dividerCounter } from './follow-ups/placement.ts';
 import { disruptiveTimeouts } from './importance.ts';
 import {
   entriesOf,
@@ -22,10 +22,10 @@ type IsUnmarked = (point: TurningPoint) => boolean;
 /** A write that its own leader commits is told by that commit, unless something happens to it in between. */
 export function withoutRoutineWrites(
   points: readonly TurningPoint[],
-  answers: readonly Occurrence[],
+  followUps: readonly Occurrence[],
   isUnmarked: IsUnmarked,
 ): readonly TurningPoint[] {
-  const countDividers = dividerCounter(answers);
+  const countDividers = dividerCounter(followUps);
   const commits = new Map(
     points
       .flatMap((point) => (point.main.kind !== 'commit' || isUnmarked(point) ? [] : partsOf(point, 'commit')))

@@ -2,11 +2,11 @@
 import { findLastEvent } from '#history/queries/event-search.ts';
 import { afterEvents } from '#history/record/moment.ts';
 import { worldAt } from '#history/record/replay.ts';
-import { isForcedEarly, whyUnheard } from '#history/turning-points/answers/challenges.ts';
+import { isForcedEarly, whyUnheard } from '#history/turning-points/follow-ups/challenges.ts';
 import { commandOf } from '#history/turning-points/fold.ts';
 import type { Occurrence } from '#history/turning-points/types.ts';
 import type { ServerId } from '#raft/core/types.ts';
-import { isConnectedToMajority, workingLeaders } from '#sim/analysis/connectivity.ts';
+import { isConnectedToQuorum, connectedLeaders } from '#sim/analysis/connectivity.ts';
 import { EventMark } from '#sim/state/types.ts';
 import { isCut, nodeOf, type World } from '#sim/state/world.ts';
 import { hasWonRace, raceText } from '../news/event-heading.ts';
@@ -48,7 +48,7 @@ function causeOfSilence(world: World, reign: readonly Occurrence[], server: Serv
   if (status !== 'up') return 'stop';
   const unheard = whyUnheard(world, leader, server);
   if (unheard) return unheard;
-  return !isConnectedToMajority(world, leader) && isCut(world, leader, server) ? 'lostMajority' : null;
+  return !isConnectedToQuorum(world, leader) && isCut(world, leader, server) ? 'lostMajority' : null;
 }
 
 /** `verb` is what the server did, such as "timed out". */
@@ -85,7 +85,7 @@ export function causeOfElection(telling: Telling): string {
   if (election.isRepeat && silence?.cause === 'restart') return `S${server} timed out again and asked for votes.`;
   // The timeout that started a pre-vote may precede the fault.
   if (silence) return silenceText(server, silence, election.followsPreVote ? 'became a candidate' : 'timed out');
-  const [leader] = workingLeaders(worldAt(telling.history, afterEvents(candidacy.row.id)));
+  const [leader] = connectedLeaders(worldAt(telling.history, afterEvents(candidacy.row.id)));
   return candidacy.row.kind === 'command' && leader !== undefined && !election.followsPreVote
     ? `S${server} was made to time out while S${leader} still led.`
     : `S${server} timed out and asked for votes.`;
@@ -94,6 +94,6 @@ export function causeOfElection(telling: Telling): string {
 /** Whether the server couldn't reach a majority at its previous timeout, but can at this one. */
 function wasCutOff({ history }: Telling, server: ServerId, eventId: number): boolean {
   const previous = findLastEvent(history, eventId, EventMark.termChange, server);
-  const isConnectedAt = (id: number): boolean => isConnectedToMajority(worldAt(history, afterEvents(id)), server);
+  const isConnectedAt = (id: number): boolean => isConnectedToQuorum(worldAt(history, afterEvents(id)), server);
   return previous?.server === server && !isConnectedAt(previous.id) && isConnectedAt(eventId);
 }

@@ -3,11 +3,11 @@ import { afterEvents } from '#history/record/moment.ts';
 import { worldAt } from '#history/record/replay.ts';
 import { commandOf } from '#history/turning-points/fold.ts';
 import { type Occurrence, partsOf, serversOf } from '#history/turning-points/types.ts';
-import { connectivityOf, isConnectedToMajority, workingLeaders } from '#sim/analysis/connectivity.ts';
+import { connectivityOf, isConnectedToQuorum, connectedLeaders } from '#sim/analysis/connectivity.ts';
 import { hasMajority, isolationReason } from '#sim/analysis/reachability.ts';
 import { nodeOf, type World } from '#sim/state/world.ts';
 import { reconnectionsText } from '../events/reconnections.ts';
-import { leaderWithMajority } from './leadership.ts';
+import { workingLeader } from '#sim/analysis/leadership.ts';
 import { joinSentences, playgroundHeading, type PointText, serversThat, type Telling } from './telling.ts';
 
 const MAJORITY_IS_BACK = 'A majority can exchange messages again.';
@@ -53,10 +53,10 @@ function groupHeading(faults: readonly Occurrence[]): PointText {
 function consequenceOf(faults: readonly Occurrence[], before: World, after: World): string | undefined {
   const { news } = faults.at(-1)!;
   const command = commandOf(faults.at(-1)!);
-  const leader = leaderWithMajority(before);
-  const keepsMajority = leader !== undefined && leader === leaderWithMajority(after);
+  const leader = workingLeader(before);
+  const keepsMajority = leader !== undefined && leader === workingLeader(after);
   const losesMajority =
-    leader !== undefined && nodeOf(after, leader).status === 'up' && !isConnectedToMajority(after, leader);
+    leader !== undefined && nodeOf(after, leader).status === 'up' && !isConnectedToQuorum(after, leader);
   const majority =
     keepsMajority || losesMajority
       ? `The leader S${leader} ${keepsMajority ? 'still has a majority.' : NO_LONGER}`
@@ -90,9 +90,9 @@ function consequenceOf(faults: readonly Occurrence[], before: World, after: Worl
 
 function healingText(before: World, after: World): string {
   const back = after.nodes.flatMap(({ id, status }) =>
-    status === 'up' && isConnectedToMajority(after, id) && !isConnectedToMajority(before, id) ? id : [],
+    status === 'up' && isConnectedToQuorum(after, id) && !isConnectedToQuorum(before, id) ? id : [],
   );
-  const leader = leaderWithMajority(after);
+  const leader = workingLeader(after);
   const term = leader && nodeOf(after, leader).server.persistent.currentTerm;
   const isUnchallenged = after.nodes.every(({ server }) => server.persistent.currentTerm <= (term ?? -1));
   const deposed = back.filter((id) => {
@@ -107,6 +107,6 @@ function healingText(before: World, after: World): string {
         : MAJORITY_IS_BACK,
     deposed.length > 0 &&
       `${serversThat(deposed, 'still can’t', 'still can’t')} commit, because too many servers are in a later term.`,
-    isUnchallenged && workingLeaders(before).length === 0 && `S${leader} still leads term ${term}.`,
+    isUnchallenged && connectedLeaders(before).length === 0 && `S${leader} still leads term ${term}.`,
   );
 }

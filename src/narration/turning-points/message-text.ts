@@ -1,5 +1,5 @@
 /** Words what the user did to single messages. */
-import { isVoteIn } from '#history/turning-points/answers/placement.ts';
+import { isVoteIn } from '#history/turning-points/follow-ups/placement.ts';
 import type { Occurrence, TurningPoint } from '#history/turning-points/types.ts';
 import { serverNames } from '#sim/util/english.ts';
 import type { EventHeading } from '../news/event-heading.ts';

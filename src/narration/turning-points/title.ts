@@ -18,8 +18,8 @@ import { hasMajority } from '#sim/analysis/reachability.ts';
 import type { CommandName } from '#sim/index.ts';
 import { commitsAt } from '#sim/state/commits.ts';
 import { nodeOf, type World } from '#sim/state/world.ts';
-import { abandonedWritesIn } from './answer-text.ts';
-import { isRejoined, lastingLeader, leaderWithMajority } from './leadership.ts';
+import { abandonedWritesIn } from './follow-up-text.ts';
+import { isRejoined, lastingLeader, workingLeader } from '#sim/analysis/leadership.ts';
 import { entriesThat, isCommitted, namesOf } from './log-text.ts';
 import { pointText, tellingOfParts } from './point-text.ts';
 import type { Telling } from './telling.ts';
@@ -65,13 +65,13 @@ const pointThat =
 const pointOfKind = (...kinds: readonly TurningKind[]): TitleFinder =>
   pointThat(({ main }) => kinds.includes(main.kind));
 
-/** Also finds an answer that is only an aside. */
-const answerOfKind =
-  (kind: TurningKind, holds: (answer: Occurrence, run: TitledRun) => boolean = () => true): TitleFinder =>
+/** Also finds a follow-up that is only an aside. */
+const followUpOfKind =
+  (kind: TurningKind, holds: (followUp: Occurrence, run: TitledRun) => boolean = () => true): TitleFinder =>
   (run) => {
-    const answer = run.occurrences.findLast((each) => each.kind === kind && holds(each, run));
-    const host = answer && run.points.find((point) => occurrencesOf([point]).includes(answer));
-    return host && titleOfPoint(tellingOfParts(run.tellingOf(host), [answer]));
+    const followUp = run.occurrences.findLast((each) => each.kind === kind && holds(each, run));
+    const host = followUp && run.points.find((point) => occurrencesOf([point]).includes(followUp));
+    return host && titleOfPoint(tellingOfParts(run.tellingOf(host), [followUp]));
   };
 
 const allParts = ({ occurrences }: TitledRun, kind: TurningKind): readonly Occurrence[] =>
@@ -175,7 +175,7 @@ function membershipChange(run: TitledRun): string | undefined {
 /** For a run whose only leader is not affected by its faults. */
 function enduredFaults(run: TitledRun): string | undefined {
   const { end } = run;
-  const leader = leaderWithMajority(end);
+  const leader = workingLeader(end);
   const faults = allParts(run, 'fault').filter((fault) => !isRepair(fault));
   const names = faults.map((fault) => FAULT_NAMES[commandOf(fault)!.name]);
   const [first] = faults;
@@ -209,16 +209,16 @@ const TITLE_FINDERS: readonly TitleFinder[] = [
   pointThat(({ main }, run) => main.kind === 'deletion' && !isCommittedAfterAll(main, run)),
   firstChallenge,
   pointThat((point, { points }) => disruptionIn(point, points) !== undefined),
-  answerOfKind('savedResponse'),
+  followUpOfKind('savedResponse'),
   inheritedWrites,
   lateEffect,
   lostMajority,
   pointOfKind('split', 'defeat'),
-  answerOfKind('waitingRead', ({ operation }, run) =>
+  followUpOfKind('waitingRead', ({ operation }, run) =>
     allParts(run, 'read').every((read) => read.operation!.id !== operation!.id),
   ),
   stuckWrites,
-  answerOfKind(
+  followUpOfKind(
     'deniedCampaign',
     ({ moment }, run) =>
       lastingLeader(run.end) !== undefined &&

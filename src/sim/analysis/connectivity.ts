@@ -27,15 +27,16 @@ export const connectivityOf = (world: World): Connectivity => ({
   isQuorum: (server, agreeingIds) => hasQuorum(quorumStatusAt(world, nodeOf(world, server), agreeingIds)),
 });
 
-export function isConnectedToMajority(world: World, id: ServerId): boolean {
+/** A quorum is a majority, unless a rule that is off changes it. */
+export function isConnectedToQuorum(world: World, id: ServerId): boolean {
   const network = connectivityOf(world);
   return network.isQuorum(id, reachabilityOf(network, id).responding);
 }
 
-/** Returns the running leaders that are connected to a majority. */
-export const workingLeaders = (world: World): readonly ServerId[] =>
+/** Returns the running leaders that are connected to a quorum, even if its servers are in a later term. */
+export const connectedLeaders = (world: World): readonly ServerId[] =>
   world.nodes.flatMap(({ id, status, server }) =>
-    status === 'up' && server.volatile.role.name === 'leader' && isConnectedToMajority(world, id) ? id : [],
+    status === 'up' && server.volatile.role.name === 'leader' && isConnectedToQuorum(world, id) ? id : [],
   );
 
 /** Whether the server's leader is up, in the same term and able to keep sending to it. */

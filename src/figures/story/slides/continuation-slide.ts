@@ -8,7 +8,7 @@ import { occurrencesOf, partsOf, type TurningKind, type TurningPoint } from '#hi
 import { pointText } from '#narration/turning-points/point-text.ts';
 import { unseatingsText } from '#narration/turning-points/step-down-text.ts';
 import { joinSentences, withoutOpeningCapital } from '#narration/turning-points/telling.ts';
-import { connectivityOf, workingLeaders } from '#sim/analysis/connectivity.ts';
+import { connectivityOf, connectedLeaders } from '#sim/analysis/connectivity.ts';
 import { hasMajority } from '#sim/analysis/reachability.ts';
 import { MS } from '#sim/util/time.ts';
 import {
@@ -93,7 +93,7 @@ function draftOfOutcome(future: Future, { history: { end: start } }: TurningSour
     const draft = draftOfResult(future, giveUp);
     return withSentence(draft, noMajorityText(draft.state));
   }
-  if (workingLeaders(end).length === 0 && points.every((point) => partsOf(point, 'win').length === 0))
+  if (connectedLeaders(end).length === 0 && points.every((point) => partsOf(point, 'win').length === 0))
     return draftOfStandstill(future, lacksMajority);
   const lesser = topOf(['unseatings', ...LESSER_RESULT_KINDS]);
   return lesser ? draftOfResult(future, lesser) : null;

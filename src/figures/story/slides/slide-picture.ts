@@ -3,13 +3,13 @@ import type { ServerLabel } from '#formats/focus.ts';
 import type { ToldPoint } from '#history/turning-points/outline.ts';
 import { unseatingsIn } from '#history/turning-points/routine.ts';
 import { entriesOf, partsOf, serversOf, type TurningKind } from '#history/turning-points/types.ts';
-import { abandonedWritesIn } from '#narration/turning-points/answer-text.ts';
+import { abandonedWritesIn } from '#narration/turning-points/follow-up-text.ts';
 import type { Telling } from '#narration/turning-points/telling.ts';
 import { lastIndex } from '#raft/core/log.ts';
 import type { SimOperation } from '#sim/state/operation.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import { nodeOf } from '#sim/state/world.ts';
-import { ANSWER_PICTURES, withAsides } from './slide-picture-answers.ts';
+import { FOLLOW_UP_PICTURES, withAsides } from './slide-picture-follow-ups.ts';
 import { faultPicture } from './slide-picture-faults.ts';
 import {
   ballotPicture,
@@ -34,7 +34,7 @@ const writePicture = ({ own, world }: Pictured): SlidePicture =>
   logsPicture({ entries: heldEntries(own, world()), noteTopics: ['log'] });
 
 const PICTURES: Readonly<Record<TurningKind, (pictured: Pictured) => SlidePicture>> = {
-  ...ANSWER_PICTURES,
+  ...FOLLOW_UP_PICTURES,
   violation: violationPicture,
   deletion: (pictured) =>
     logsPicture({

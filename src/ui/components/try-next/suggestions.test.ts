@@ -4,7 +4,7 @@ import { pageViewOf } from '#frame/page-view.ts';
 import { type Entry, entryAt, lastIndex } from '#raft/core/log.ts';
 import { DISABLED_RULE_IDS } from '#raft/disabled-rules/index.ts';
 import { isOnMajority } from '#sim/analysis/commitment.ts';
-import { workingLeaders } from '#sim/analysis/connectivity.ts';
+import { connectedLeaders } from '#sim/analysis/connectivity.ts';
 import {
   advanceTo,
   createWorld,
@@ -163,17 +163,17 @@ const CLAIMS: Readonly<Record<SuggestionId, (trial: Trial) => void>> = {
   crashToo(trial) {
     expectStatusChange(trial, 'up', 'down');
     expect(trial.before.nodes.map(({ status }) => status)).toContain('down');
-    expect(workingLeaders(trial.before)).not.toEqual([]);
-    expect(workingLeaders(trial.after)).toEqual([]);
+    expect(connectedLeaders(trial.before)).not.toEqual([]);
+    expect(connectedLeaders(trial.after)).toEqual([]);
   },
   crashLeader(trial) {
-    expect(workingLeaders(trial.before)).toContain(subjectOf(trial));
+    expect(connectedLeaders(trial.before)).toContain(subjectOf(trial));
     expectStatusChange(trial, 'up', 'down');
   },
   isolateLeader(trial) {
     const { before, after } = trial;
     const leader = subjectOf(trial);
-    expect(workingLeaders(before)).toContain(leader);
+    expect(connectedLeaders(before)).toContain(leader);
     const links = after.nodes.flatMap((from) =>
       after.nodes.flatMap((to) => (from === to ? [] : [[from.id, to.id] as const])),
     );

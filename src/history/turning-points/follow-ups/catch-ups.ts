@@ -1,7 +1,7 @@
 /** Finds the moment at which a server that was away has all the committed writes that it missed. */
 import { entryAt, lastIndex, lastTerm, termAt } from '#raft/core/log.ts';
 import type { ServerId } from '#raft/core/types.ts';
-import { isConnectedToMajority, workingLeaders } from '#sim/analysis/connectivity.ts';
+import { isConnectedToQuorum, connectedLeaders } from '#sim/analysis/connectivity.ts';
 import { findCommit } from '#sim/state/commits.ts';
 import { EventMark } from '#sim/state/types.ts';
 import { isCut, nodeOf, type World } from '#sim/state/world.ts';
@@ -11,9 +11,9 @@ import { eventById } from '../../record/replay.ts';
 import { entriesIn, type Finding, type ScannedEvent } from '../scanned-event.ts';
 
 function absenteesIn(world: World): readonly ServerId[] {
-  const leaders = workingLeaders(world);
+  const leaders = connectedLeaders(world);
   const isCutOff = (id: ServerId): boolean =>
-    leaders.length === 0 ? !isConnectedToMajority(world, id) : leaders.some((leader) => isCut(world, leader, id));
+    leaders.length === 0 ? !isConnectedToQuorum(world, id) : leaders.some((leader) => isCut(world, leader, id));
   return world.nodes.flatMap(({ id, status }) => (status !== 'up' || isCutOff(id) ? id : []));
 }
 
@@ -35,7 +35,7 @@ export function findCatchUp(scanned: ScannedEvent): readonly Finding[] {
     return [];
   }
   absentees.delete(server);
-  if (entries.length === 0 || !workingLeaders(world()).includes(envelope.from)) return [];
+  if (entries.length === 0 || !connectedLeaders(world()).includes(envelope.from)) return [];
   return [{ kind: 'catchUp', entries, news: { ...newsOfEvent(history, event), sender: envelope.from } }];
 }
 

@@ -1,6 +1,6 @@
-/** Chooses the pictures of answers: what becomes of a client's operation, a single message or a server that was away. */
+/** Chooses the pictures of follow-ups: what becomes of a client's operation, a single message or a server that was away. */
 import type { EntryPattern, ServerLabel } from '#formats/focus.ts';
-import { type AnswerKind, type Occurrence, serversOf } from '#history/turning-points/types.ts';
+import { type FollowUpKind, type Occurrence, serversOf } from '#history/turning-points/types.ts';
 import { campaignIn } from '#history/news/types.ts';
 import { outcomeLabel } from '#narration/outcomes/wording.ts';
 import {
@@ -30,7 +30,7 @@ function operationPicture({ own, world }: Pictured): SlidePicture {
   });
 }
 
-export const ANSWER_PICTURES: Readonly<Record<AnswerKind, (pictured: Pictured) => SlidePicture>> = {
+export const FOLLOW_UP_PICTURES: Readonly<Record<FollowUpKind, (pictured: Pictured) => SlidePicture>> = {
   savedResponse: operationPicture,
   waitingRead: ({ point: { main } }) =>
     ringPicture({
@@ -64,7 +64,7 @@ function messagePicture({ own }: Pictured): SlidePicture {
   return (isConsistencyCheck(own[0]!) ? logsPicture : ringPicture)({ messages: messagesOf(own), labels });
 }
 
-/** Adds what the answers that are only a sentence of the slide name: a client, a lost message or a server's new entries. */
+/** Adds what the follow-ups that are only a sentence of the slide name: a client, a lost message or a server's new entries. */
 export function withAsides({ focus, mainView }: SlidePicture, asides: readonly Occurrence[]): SlidePicture {
   const operations = asides.flatMap(({ operation }) => operation ?? []);
   const lost = asides.filter(({ kind, news }) => kind === 'message' && news.message?.isLost);

@@ -3,19 +3,19 @@ import { latestConfiguration } from '#raft/core/configuration.ts';
 import { isReplicationTarget } from '#raft/core/replication-targets.ts';
 import { leaderExtrasOf } from '#raft/core/state.ts';
 import { NOBODY, type ServerId } from '#raft/core/types.ts';
-import { currentConfiguration, memberStatusIn } from '#sim/analysis/configuration.ts';
-import { connectivityOf, isConnectedToMajority, workingLeaders } from '#sim/analysis/connectivity.ts';
-import { isolationReason, reachabilityOf } from '#sim/analysis/reachability.ts';
-import { losesEverything } from '#sim/network/degraded-links.ts';
-import { nodeOf, type World } from '#sim/state/world.ts';
+import { currentConfiguration, memberStatusIn } from './configuration.ts';
+import { connectivityOf, isConnectedToQuorum, connectedLeaders } from './connectivity.ts';
+import { isolationReason, reachabilityOf } from './reachability.ts';
+import { losesEverything } from '../network/degraded-links.ts';
+import { nodeOf, type World } from '../state/world.ts';
 
 /** Returns the leader that can commit new entries, if there is exactly one. */
-export function leaderWithMajority(world: World): ServerId | undefined {
+export function workingLeader(world: World): ServerId | undefined {
   const network = {
     ...connectivityOf(world),
     isCut: (from: ServerId, to: ServerId) => losesEverything(world, from, to),
   };
-  const leaders = workingLeaders(world).filter(
+  const leaders = connectedLeaders(world).filter(
     (id) => isolationReason(network, { id, ...nodeOf(world, id).server.persistent }) === '',
   );
   return leaders.length === 1 ? leaders[0] : undefined;
@@ -23,7 +23,7 @@ export function leaderWithMajority(world: World): ServerId | undefined {
 
 /** Returns that leader, unless it is giving up its role, or a follower’s next reply will show it a higher term. */
 export function lastingLeader(world: World): ServerId | undefined {
-  const leader = leaderWithMajority(world);
+  const leader = workingLeader(world);
   if (leader === undefined) return undefined;
   const { server } = nodeOf(world, leader);
   const { role } = server.volatile;
@@ -42,4 +42,4 @@ export function lastingLeader(world: World): ServerId | undefined {
 export const isRejoined = (world: World, id: ServerId): boolean =>
   nodeOf(world, id).status === 'up' &&
   memberStatusIn(currentConfiguration(world), id) !== 'none' &&
-  isConnectedToMajority(world, id);
+  isConnectedToQuorum(world, id);

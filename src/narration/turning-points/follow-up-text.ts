@@ -9,7 +9,7 @@ import {
   partsOf,
   serversOf,
 } from '#history/turning-points/types.ts';
-import { isConnectedToMajority } from '#sim/analysis/connectivity.ts';
+import { isConnectedToQuorum } from '#sim/analysis/connectivity.ts';
 import { clientCommandText } from '#sim/state/command-text.ts';
 import type { SimOperation } from '#sim/state/operation.ts';
 import { nodeOf, type World } from '#sim/state/world.ts';
@@ -41,7 +41,7 @@ export function waitingReadText({ point: { main }, world }: Telling): PointText 
   const wait = queued
     ? pendingReadsText({ ...queued, count: 1 }).replace(/^a read/, 'It')
     : 'It is waiting for its log entry to be committed';
-  const isCutOff = !isConnectedToMajority(world(), server);
+  const isCutOff = !isConnectedToQuorum(world(), server);
   const isLeader = nodeOf(world(), server).server.volatile.role.name === 'leader';
   const confirmation = queued?.waitsFor === 'round' ? ', so it can’t confirm that it still leads' : '';
   const text = `C${operation!.client}’s read waits at S${server}`;

@@ -2,7 +2,7 @@
 import { allVotersIn, configurationOf } from '#raft/core/configuration.ts';
 import type { Server, ServerId } from '#raft/core/types.ts';
 import { currentConfiguration } from '#sim/analysis/configuration.ts';
-import { isConnectedToMajority, workingLeaders } from '#sim/analysis/connectivity.ts';
+import { isConnectedToQuorum, connectedLeaders } from '#sim/analysis/connectivity.ts';
 import { EventMark } from '#sim/state/types.ts';
 import { isCut, nodeOf, type World } from '#sim/state/world.ts';
 import { defeatAsOf } from '../../news/defeats.ts';
@@ -20,7 +20,7 @@ export function whyUnheard(world: World, leader: ServerId, id: ServerId): Challe
   const { learners, ...current } = currentConfiguration(world);
   const isMember = [...current.voters, ...current.outgoing, ...learners].includes(id);
   if (!isMember && !isVoterFor(nodeOf(world, leader).server) && isVoterFor(nodeOf(world, id).server)) return 'removal';
-  const areConnected = [leader, id].every((each) => isConnectedToMajority(world, each));
+  const areConnected = [leader, id].every((each) => isConnectedToQuorum(world, each));
   return areConnected && isCut(world, leader, id) ? 'cutLink' : null;
 }
 
@@ -49,7 +49,7 @@ export function findDeniedCampaign({ history, event, memory, world }: ScannedEve
   const defeat = defeatAsOf(history, event);
   if (!defeat?.missingVotes.some(({ reason }) => reason === 'hearsLeader')) return [];
   // After a leader has failed, the first timeout can come before the others have stopped waiting for it.
-  if (!world().isClockManual && workingLeaders(world()).length === 0) return [];
+  if (!world().isClockManual && connectedLeaders(world()).length === 0) return [];
   memory.deniedTerms.set(envelope.from, term);
   const news = { ...newsOfEvent(history, event), kind: 'defeat', defeat } as const;
   return [{ kind: 'deniedCampaign', server: envelope.from, news }];
@@ -58,7 +58,7 @@ export function findDeniedCampaign({ history, event, memory, world }: ScannedEve
 /** A timeout at a server that is cut off is a futile one. */
 export function findForcedTimeout({ history, event, memory, world }: ScannedEvent): readonly Finding[] {
   const isCampaign = event.command?.name === 'timeout' && campaignIn(newsOfEvent(history, event)) !== undefined;
-  // The user's attempt gets an answer, even if an earlier one has had the same.
+  // The user's attempt gets a follow-up, even if an earlier one has had the same.
   if (isCampaign) memory.deniedTerms.delete(event.server);
-  return isCampaign && isConnectedToMajority(world(), event.server) ? [{ kind: 'timeout' }] : [];
+  return isCampaign && isConnectedToQuorum(world(), event.server) ? [{ kind: 'timeout' }] : [];
 }

@@ -1,6 +1,6 @@
 /** Finds what becomes of a user's write or read, other than a commit or a value. */
 import { lastIndex } from '#raft/core/log.ts';
-import { isConnectedToMajority } from '#sim/analysis/connectivity.ts';
+import { isConnectedToQuorum } from '#sim/analysis/connectivity.ts';
 import { handlesMessage } from '../../news/defeats.ts';
 import { newsOfEvent } from '../../news/ranking.ts';
 import { isUsersOperation, writeAppendedIn } from '../../news/stuck-writes.ts';
@@ -8,7 +8,7 @@ import { eventById } from '../../record/replay.ts';
 import { entriesIn, type Finding, type ScannedEvent } from '../scanned-event.ts';
 
 /** Finds a retry, a saved response, or a client that gives up. */
-export function findClientAnswer({ history, event, memory: { entriesOfWrites } }: ScannedEvent): readonly Finding[] {
+export function findClientFollowUp({ history, event, memory: { entriesOfWrites } }: ScannedEvent): readonly Finding[] {
   const write = writeAppendedIn(history, event);
   if (write && isUsersOperation(history, write)) {
     const { log } = (event.beforeCompaction ?? event.after!).persistent;
@@ -40,5 +40,5 @@ export function findWaitingRead({ history, event, world }: ScannedEvent): readon
   const waits = newsOfEvent(history, event).row.outcomes.some(
     ({ what }) => what === 'queuesRead' || what === 'appendsCommand',
   );
-  return waits ? [{ kind: 'waitingRead', operation, isRoutine: isConnectedToMajority(world(), server) }] : [];
+  return waits ? [{ kind: 'waitingRead', operation, isRoutine: isConnectedToQuorum(world(), server) }] : [];
 }

@@ -1,7 +1,15 @@
-/** Puts the answers among the other turning points: as slides of their own, or as sentences of others. */
+/** Puts the follow-ups among the other turning points: as slides of their own, or as sentences of others. */
 import { countWhile } from '#sim/util/binary-search.ts';
 import { campaignIn } from '../../news/types.ts';
-import { isAnswer, type Occurrence, partsOf, pointOf, rankOf, type TurningKind, type TurningPoint } from '../types.ts';
+import {
+  isFollowUp,
+  type Occurrence,
+  partsOf,
+  pointOf,
+  rankOf,
+  type TurningKind,
+  type TurningPoint,
+} from '../types.ts';
 
 /** What comes before one of these and what follows it are told apart. */
 const DIVIDING_KINDS: readonly TurningKind[] = ['message', 'retry', 'giveUp', 'waitingRead', 'timeout'];
@@ -9,7 +17,7 @@ const DIVISIBLE_KINDS: readonly TurningKind[] = ['deletion', 'stuckWrite', 'read
 
 const eventsOf = ({ moment }: Pick<Occurrence, 'moment'>): number => moment.events;
 
-export function answersWorthTelling(occurrences: readonly Occurrence[]): readonly Occurrence[] {
+export function followUpsWorthTelling(occurrences: readonly Occurrence[]): readonly Occurrence[] {
   const others = occurrences.filter(({ kind }) => kind !== 'message' && kind !== 'fault');
   const toldEvents = new Set(others.map(eventsOf));
   const endingSteps = new Map(
@@ -32,27 +40,27 @@ export function answersWorthTelling(occurrences: readonly Occurrence[]): readonl
       return isLeftWaiting && !waitingReads.has(operation!.id) && waitingReads.add(operation!.id);
     }
     if (kind === 'timeout') return (step === null || !toldSteps.has(step)) && !splitTerms.has(campaignIn(news)!.term);
-    if (kind !== 'message') return isAnswer(each);
+    if (kind !== 'message') return isFollowUp(each);
     if (toldEvents.has(eventsOf(each)) && news.message?.isLost === false) return false;
     // A usual delivery is told by what it leads to, unless the run ends first.
     return !isRoutine || last === undefined || (eventsOf(last) < eventsOf(each) && last.kind !== 'commit');
   });
 }
 
-/** Returns a function that counts the dividing answers up to an occurrence, including those of its own event. */
-export function dividerCounter(answers: readonly Occurrence[]): (occurrence: Occurrence) => number {
-  const dividers = answers.filter(({ kind }) => DIVIDING_KINDS.includes(kind));
+/** Returns a function that counts the dividing follow-ups up to an occurrence, including those of its own event. */
+export function dividerCounter(followUps: readonly Occurrence[]): (occurrence: Occurrence) => number {
+  const dividers = followUps.filter(({ kind }) => DIVIDING_KINDS.includes(kind));
   return (occurrence) => countWhile(dividers, (divider) => eventsOf(divider) <= eventsOf(occurrence));
 }
 
 /** Also divides a point after a step-down for a message that the user has delivered. */
-export function dividedByAnswers(
+export function dividedByFollowUps(
   points: readonly TurningPoint[],
   occurrences: readonly Occurrence[],
-  answers: readonly Occurrence[],
+  followUps: readonly Occurrence[],
   fold: (parts: readonly Occurrence[]) => readonly TurningPoint[],
 ): readonly TurningPoint[] {
-  const countDividers = dividerCounter(answers);
+  const countDividers = dividerCounter(followUps);
   const eventsByHand = new Set(occurrences.filter(({ kind }) => kind === 'message').map(eventsOf));
   const isDividedAfter = ({ main }: TurningPoint, part: Occurrence, next: Occurrence): boolean =>
     eventsOf(part) < eventsOf(next) &&
@@ -70,8 +78,11 @@ export function dividedByAnswers(
   });
 }
 
-/** The answers of one step or event are told together, and with the step's turning point if it has one. */
-export function withAnswers(points: readonly TurningPoint[], answers: readonly Occurrence[]): readonly TurningPoint[] {
+/** The follow-ups of one step or event are told together, and with the step's turning point if it has one. */
+export function withFollowUps(
+  points: readonly TurningPoint[],
+  followUps: readonly Occurrence[],
+): readonly TurningPoint[] {
   const result: TurningPoint[] = [];
   let next = 0;
   let asides: Occurrence[] = [];
@@ -81,24 +92,25 @@ export function withAnswers(points: readonly TurningPoint[], answers: readonly O
       asides = [];
     }
   }
-  for (const answer of answers) {
-    addPointsBefore(eventsOf(answer));
+  for (const followUp of followUps) {
+    addPointsBefore(eventsOf(followUp));
     const [previous, host] = [result.at(-1), points[next]];
-    if (host && (isTogether(host, answer) || isVoteIn(host, answer) || isInTheMidst(host, answer))) asides.push(answer);
-    else if (previous && isTogether(previous, answer)) result[result.length - 1] = joined(previous, answer);
-    else result.push(pointOf(answer));
+    if (host && (isTogether(host, followUp) || isVoteIn(host, followUp) || isInTheMidst(host, followUp)))
+      asides.push(followUp);
+    else if (previous && isTogether(previous, followUp)) result[result.length - 1] = joined(previous, followUp);
+    else result.push(pointOf(followUp));
   }
   addPointsBefore(Infinity);
   return result;
 }
 
-const isTogether = (point: TurningPoint, answer: Occurrence): boolean =>
-  eventsOf(point) === eventsOf(answer) || (answer.step !== null && point.parts.at(-1)!.step === answer.step);
+const isTogether = (point: TurningPoint, followUp: Occurrence): boolean =>
+  eventsOf(point) === eventsOf(followUp) || (followUp.step !== null && point.parts.at(-1)!.step === followUp.step);
 
 /** A leader that steps down answers its clients, or one server catches up, before the point is complete. */
-const isInTheMidst = (point: TurningPoint, answer: Occurrence): boolean =>
-  (answer.kind === 'catchUp' || answer.kind === 'giveUp') &&
-  partsOf(point, 'deletion', 'stepDown').some((part) => eventsOf(part) <= eventsOf(answer));
+const isInTheMidst = (point: TurningPoint, followUp: Occurrence): boolean =>
+  (followUp.kind === 'catchUp' || followUp.kind === 'giveUp') &&
+  partsOf(point, 'deletion', 'stepDown').some((part) => eventsOf(part) <= eventsOf(followUp));
 
 /** The result of an election says who voted. */
 export const isVoteIn = ({ main }: TurningPoint, { kind, news: { message } }: Occurrence): boolean =>
@@ -108,11 +120,11 @@ export const isVoteIn = ({ main }: TurningPoint, { kind, news: { message } }: Oc
   !message.isLost &&
   message.term === main.term;
 
-function joined(point: TurningPoint, answer: Occurrence): TurningPoint {
+function joined(point: TurningPoint, followUp: Occurrence): TurningPoint {
   const { main, parts, asides = [] } = point;
-  const { moment } = answer;
-  if (answer.kind === main.kind) return { ...point, parts: [...parts, answer], moment };
-  return isAnswer(main) && rankOf(answer) < rankOf(main)
-    ? { ...pointOf(answer), asides: [...asides, ...parts] }
-    : { ...point, asides: [...asides, answer], moment };
+  const { moment } = followUp;
+  if (followUp.kind === main.kind) return { ...point, parts: [...parts, followUp], moment };
+  return isFollowUp(main) && rankOf(followUp) < rankOf(main)
+    ? { ...pointOf(followUp), asides: [...asides, ...parts] }
+    : { ...point, asides: [...asides, followUp], moment };
 }
