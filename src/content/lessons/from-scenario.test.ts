@@ -227,8 +227,12 @@ describe('a scenario’s own steps', () => {
     ['It wins, because two of the three servers have not voted in this term', 'The answer'],
   ])('the correct option “%s” has the headline “%s”', (text, headline) => {
     const answers = ANSWERS.with(1, { text, right: true, because: 'It has the votes.' });
-    const { question } = lessonOf([{ do: 'timeout S1', ask: ask({ answers }) }]).steps[0]!;
-    expect(question).toMatchObject({
+    const lesson = lessonOf([{ do: 'timeout S1', ask: ask({ answers }) }]);
+    expect(slidesOf(lesson).map(({ headlineHasAnswer }) => headlineHasAnswer === true)).toEqual([
+      false,
+      headline !== 'The answer',
+    ]);
+    expect(lesson.steps[0]!.question).toMatchObject({
       text: 'Will S1 win?',
       because: 'It has the votes.',
       prompt: { answers: answers.map((answer) => ({ text: answer.text })) },

@@ -104,7 +104,7 @@ export function lessonFromScenario(
     const { figure, focus: noteFocus } = asking.focus.isTurningPoint && answering.figure ? asking : answering;
     const focus = addLogsViewIfMentioned(question.because, noteFocus);
     const answerSlide = {
-      headline: replacesNote ? headline : headlineOfAnswer(asked),
+      ...(replacesNote ? { headline } : headlineOfAnswer(asked)),
       caption: question.because,
       focus,
       relevantView,
@@ -150,9 +150,9 @@ const mayMerge = ({ shorten, question }: NarratedStep): boolean =>
 
 const correctAnswerOf = ({ answers }: MultipleChoiceQuestion): string => answers.find(({ right }) => right)?.text ?? '';
 
-function headlineOfAnswer(question: MultipleChoiceQuestion): string {
+function headlineOfAnswer(question: MultipleChoiceQuestion): Pick<SlideContent, 'headline' | 'headlineHasAnswer'> {
   const headline = `Answer: ${correctAnswerOf(question).replace(/\.$/, '')}`;
-  return fitsHeadline(headline) ? headline : 'The answer';
+  return fitsHeadline(headline) ? { headline, headlineHasAnswer: true } : { headline: 'The answer' };
 }
 
 /** Returns the marker of the event that decides the question of step `i`. */

@@ -24,6 +24,7 @@ export interface Slide {
   readonly kind: 'statement' | 'question' | 'answer';
   readonly headline: string;
   readonly hasOwnHeadline?: boolean;
+  readonly headlineHasAnswer?: boolean;
   readonly caption: string;
   /** Null on a statement slide. */
   readonly question: LessonQuestion | null;

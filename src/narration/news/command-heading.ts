@@ -109,14 +109,23 @@ function partitionHeading(sides: readonly (readonly number[])[], regrouping: Reg
     : { text: `${namesOf(back)} ${plural(back.length, 'is', 'are')} reconnected`, why: reconnections };
 }
 
-function separationHeading(sides: readonly (readonly number[])[], { isolated, sideCount }: Regrouping): EventHeading {
-  const side = smallerSide(sides);
-  const alone = sideCount > 2 || (sides.length === 2 && isolated.length === 1) ? isolated : side;
-  if (alone.length === 1)
-    return { text: `S${alone[0]} is isolated`, why: `S${alone[0]} can’t reach any other server.` };
+/** Returns the server that a partition's heading calls isolated, if there is one. */
+export function isolatedServerOf(
+  sides: readonly (readonly number[])[],
+  { isolated, sideCount, cutsLinks }: Regrouping,
+): number | undefined {
+  const alone = sideCount > 2 || (sides.length === 2 && isolated.length === 1) ? isolated : smallerSide(sides);
+  return cutsLinks && alone.length === 1 ? alone[0] : undefined;
+}
+
+function separationHeading(sides: readonly (readonly number[])[], regrouping: Regrouping): EventHeading {
+  const alone = isolatedServerOf(sides, regrouping);
+  if (alone !== undefined) return { text: `S${alone} is isolated`, why: `S${alone} can’t reach any other server.` };
   return {
     text: 'The network is partitioned',
     why:
-      sideCount > 2 ? 'Messages can’t cross the partition.' : `${namesOf(side)} can’t reach the rest of the cluster.`,
+      regrouping.sideCount > 2
+        ? 'Messages can’t cross the partition.'
+        : `${namesOf(smallerSide(sides))} can’t reach the rest of the cluster.`,
   };
 }

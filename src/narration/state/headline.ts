@@ -43,6 +43,8 @@ export interface StateHeadline extends Headline {
   readonly sentence: string;
   /** The state in a few words that seldom change, for the small line above an event. */
   readonly summary: string;
+  /** Set if the text says that too few servers are up or can reach each other. */
+  readonly isOutage?: true;
 }
 
 /** A field that is missing follows from the others. */
@@ -149,7 +151,7 @@ function notLinearizableHeadline(
 }
 
 /** The headline for when too few servers are up or can reach each other, and no vote in flight can change that. */
-function noMajorityHeadline(view: ClusterView, overview: ClusterOverview): Headline | undefined {
+function noMajorityHeadline(view: ClusterView, overview: ClusterOverview): Draft | undefined {
   const { upServers, highestTerm, leaders, candidates } = overview;
   if (candidates.some(overview.mayStillWin) || upServers.some(overview.reachesQuorum)) return undefined;
   const upStatus = quorumStatusForCluster(view, idsOf(upServers));
@@ -166,7 +168,7 @@ function noMajorityHeadline(view: ClusterView, overview: ClusterOverview): Headl
       : TEXT.noServerCanWinWithLeader(leader.id, leader.currentTerm);
   // The headline is about no particular server, so show the highest term among the running servers.
   const highestRunningTerm = Math.max(0, ...upServers.map(({ currentTerm }) => currentTerm));
-  return headline(upServers.length === 0 ? highestTerm : highestRunningTerm, text, detail);
+  return { ...headline(upServers.length === 0 ? highestTerm : highestRunningTerm, text, detail), isOutage: true };
 }
 
 /** The headline for a candidate whose term is higher than that of any running leader. */

@@ -3,15 +3,21 @@ import { afterEvents } from '#history/record/moment.ts';
 import { worldAt } from '#history/record/replay.ts';
 import { commandOf } from '#history/turning-points/fold.ts';
 import { type Occurrence, partsOf, serversOf } from '#history/turning-points/types.ts';
+import type { ServerId } from '#raft/core/types.ts';
 import { connectivityOf, isConnectedToQuorum, connectedLeaders } from '#sim/analysis/connectivity.ts';
 import { hasMajority, isolationReason } from '#sim/analysis/reachability.ts';
 import { nodeOf, type World } from '#sim/state/world.ts';
 import { reconnectionsText } from '../events/reconnections.ts';
+import { isolatedServerOf } from '../news/command-heading.ts';
 import { workingLeader } from '#sim/analysis/leadership.ts';
 import { joinSentences, playgroundHeading, type PointText, serversThat, type Telling } from './telling.ts';
 
 const MAJORITY_IS_BACK = 'A majority can exchange messages again.';
-const NO_LONGER = 'no longer has a majority.';
+
+interface Consequence extends Pick<PointText, 'why' | 'confirmsLeader'> {
+  /** Whether it says that a majority is lost, or is back. */
+  readonly tellsMajority?: boolean;
+}
 
 export function faultText({ history, point, world }: Telling): PointText {
   const faults = partsOf(point, 'fault');
@@ -20,16 +26,16 @@ export function faultText({ history, point, world }: Telling): PointText {
   const leader = disabledLeader === undefined ? undefined : nodeOf(after, disabledLeader);
   const consequence = consequenceOf(faults, before, after);
   const remark = !hasMajority(connectivityOf(after))
-    ? consequence?.includes(NO_LONGER)
+    ? consequence?.tellsMajority
       ? ''
       : 'No server can exchange messages with a majority.'
     : leader?.status === 'up' && leader.server.volatile.role.name === 'leader'
       ? `S${leader.id} still believes that it leads term ${leader.server.persistent.currentTerm}.`
-      : hasMajority(connectivityOf(before)) || consequence?.includes(MAJORITY_IS_BACK)
+      : hasMajority(connectivityOf(before)) || consequence?.tellsMajority
         ? ''
         : MAJORITY_IS_BACK;
   const { text, why } = serversOf(faults).length > 1 ? groupHeading(faults) : playgroundHeading(point.main);
-  return { text, why: consequence ?? why, remark };
+  return { text, why, ...consequence, remark };
 }
 
 function groupHeading(faults: readonly Occurrence[]): PointText {
@@ -50,36 +56,35 @@ function groupHeading(faults: readonly Occurrence[]): PointText {
 }
 
 /** Returns undefined where the Playground's general sentence explains more. */
-function consequenceOf(faults: readonly Occurrence[], before: World, after: World): string | undefined {
+function consequenceOf(faults: readonly Occurrence[], before: World, after: World): Consequence | undefined {
   const { news } = faults.at(-1)!;
   const command = commandOf(faults.at(-1)!);
   const leader = workingLeader(before);
-  const keepsMajority = leader !== undefined && leader === workingLeader(after);
-  const losesMajority =
-    leader !== undefined && nodeOf(after, leader).status === 'up' && !isConnectedToQuorum(after, leader);
-  const majority =
-    keepsMajority || losesMajority
-      ? `The leader S${leader} ${keepsMajority ? 'still has a majority.' : NO_LONGER}`
-      : undefined;
+  const majority = leader === undefined ? undefined : majorityOfLeader(leader, after);
+  const keepsMajority = majority?.confirmsLeader === true;
   switch (command?.name) {
     case 'crash':
       return faults.some((fault) => commandOf(fault)!.isAtLeader) ? undefined : majority;
     case 'cut': {
       const { a, b } = command.args;
-      return keepsMajority && (leader === a || leader === b)
-        ? `S${leader === a ? b : a} gets no more heartbeats, but the leader S${leader} still has a majority.`
-        : majority;
+      const why = `S${leader === a ? b : a} gets no more heartbeats, but the leader S${leader} still has a majority.`;
+      return keepsMajority && (leader === a || leader === b) ? { ...majority, why } : majority;
     }
     case 'partition': {
-      const { text, why } = playgroundHeading(faults[0]!);
-      if (!text.endsWith(' is isolated'))
-        return joinSentences(why, news.regrouping!.cutsLinks && keepsMajority && majority);
-      const heartbeats = text.startsWith(`S${leader} `) && 'Its heartbeats no longer reach the other servers.';
-      return joinSentences(heartbeats || majority, reconnectionsText(news.regrouping!));
+      const regrouping = news.regrouping!;
+      const isolated = isolatedServerOf(command.args.sides, regrouping);
+      if (isolated === undefined)
+        return regrouping.cutsLinks && keepsMajority
+          ? { ...majority, why: `${playgroundHeading(faults[0]!).why} ${majority.why}` }
+          : undefined;
+      const effect = isolated === leader ? { why: 'Its heartbeats no longer reach the other servers.' } : majority;
+      return { ...effect, why: joinSentences(effect?.why, reconnectionsText(regrouping)) };
     }
     case 'addServer':
       return after.nodes.length === before.nodes.length + 1
-        ? `S${after.nodes.length} starts with an empty log, and becomes a member through a configuration entry.`
+        ? {
+            why: `S${after.nodes.length} starts with an empty log, and becomes a member through a configuration entry.`,
+          }
         : undefined;
     case 'healAll':
       return healingText(before, after);
@@ -88,7 +93,15 @@ function consequenceOf(faults: readonly Occurrence[], before: World, after: Worl
   }
 }
 
-function healingText(before: World, after: World): string {
+function majorityOfLeader(leader: ServerId, after: World): Consequence | undefined {
+  if (leader === workingLeader(after))
+    return { why: `The leader S${leader} still has a majority.`, confirmsLeader: true };
+  return nodeOf(after, leader).status === 'up' && !isConnectedToQuorum(after, leader)
+    ? { why: `The leader S${leader} no longer has a majority.`, tellsMajority: true }
+    : undefined;
+}
+
+function healingText(before: World, after: World): Consequence {
   const back = after.nodes.flatMap(({ id, status }) =>
     status === 'up' && isConnectedToQuorum(after, id) && !isConnectedToQuorum(before, id) ? id : [],
   );
@@ -99,14 +112,15 @@ function healingText(before: World, after: World): string {
     const { persistent, volatile } = nodeOf(after, id).server;
     return volatile.role.name === 'leader' && isolationReason(connectivityOf(after), { id, ...persistent }) !== '';
   });
-  return joinSentences(
-    back.length === 0
-      ? 'Every link works again.'
-      : hasMajority(connectivityOf(before))
-        ? `${serversThat(back, 'can', 'can')} reach a majority again.`
-        : MAJORITY_IS_BACK,
+  const tellsMajority = back.length > 0 && !hasMajority(connectivityOf(before));
+  const confirmsLeader = isUnchallenged && connectedLeaders(before).length === 0;
+  const reach =
+    back.length === 0 ? 'Every link works again.' : `${serversThat(back, 'can', 'can')} reach a majority again.`;
+  const why = joinSentences(
+    tellsMajority ? MAJORITY_IS_BACK : reach,
     deposed.length > 0 &&
       `${serversThat(deposed, 'still can’t', 'still can’t')} commit, because too many servers are in a later term.`,
-    isUnchallenged && connectedLeaders(before).length === 0 && `S${leader} still leads term ${term}.`,
+    confirmsLeader && `S${leader} still leads term ${term}.`,
   );
+  return { why, tellsMajority, confirmsLeader };
 }

@@ -17,11 +17,15 @@ export interface Telling {
   readonly view: () => HeadingView;
 }
 
+export type State = Pick<Telling, 'world' | 'view'>;
+
 export interface PointText extends EventHeading {
   /** A further sentence, which a slide may leave out. */
   readonly remark?: string;
   /** The title of a run that is about this point, if it differs from `text`. */
   readonly title?: string;
+  /** Whether the reason says that the leader keeps its role or its majority. */
+  readonly confirmsLeader?: boolean;
 }
 
 export const playgroundHeading = ({ news, basis }: Occurrence, changes: Partial<EventNews> = {}): EventHeading =>

@@ -5,9 +5,10 @@ import { findTurningPoints } from '#history/turning-points/find.ts';
 import { byImportance } from '#history/turning-points/importance.ts';
 import { unseatingsIn } from '#history/turning-points/routine.ts';
 import { occurrencesOf, partsOf, type TurningKind, type TurningPoint } from '#history/turning-points/types.ts';
+import { continuationText, lastingOutageText, standstillText } from '#narration/turning-points/continuation-text.ts';
 import { pointText } from '#narration/turning-points/point-text.ts';
 import { unseatingsText } from '#narration/turning-points/step-down-text.ts';
-import { joinSentences, withoutOpeningCapital } from '#narration/turning-points/telling.ts';
+import { joinSentences } from '#narration/turning-points/telling.ts';
 import { connectivityOf, connectedLeaders } from '#sim/analysis/connectivity.ts';
 import { hasMajority } from '#sim/analysis/reachability.ts';
 import { MS } from '#sim/util/time.ts';
@@ -17,14 +18,13 @@ import {
   type SlideDraft,
   slideOf,
   stateAt,
-  survivesDisabledRules,
   tellingOf,
   type TurningSlide,
   type TurningSource,
   withClientsIntroduced,
   withSentence,
 } from './slide-draft.ts';
-import { pictureOf, pictureOfState, type State } from './slide-picture.ts';
+import { pictureOf, pictureOfState } from './slide-picture.ts';
 
 /** The other kinds only lead to a result. */
 const RESULT_KINDS: readonly TurningKind[] = [
@@ -39,10 +39,6 @@ const RESULT_KINDS: readonly TurningKind[] = [
 ];
 const LESSER_RESULT_KINDS: readonly TurningKind[] = ['stepDown', 'deniedCampaign', 'giveUp'];
 const UNTOLD_KINDS: readonly TurningKind[] = ['futileTimeout', 'candidacy', 'write'];
-
-/** The state's headline counts the servers that are up. */
-const noMajorityText = ({ view }: State): string =>
-  `${view().headline.text.startsWith('No majority') ? view().headline.text : 'No server can exchange messages with a majority'}. That lasts until a fault is repaired.`;
 
 interface Future {
   /** Its history goes on beyond the recording. */
@@ -60,9 +56,7 @@ export function tellContinuation(recording: TurningSource): TurningSlide | null 
   const future = futureOf(recording, continuation);
   const draft = future.recorded.length === 0 ? null : draftOfOutcome(future, recording);
   if (draft === null) return null;
-  const text = `If the run continues, ${withoutOpeningCapital(draft.heading.text)}`;
-  const verdict = survivesDisabledRules(continuation.history) ? 'No check has failed by then, either.' : '';
-  const drafts = [withSentence({ ...draft, heading: { ...draft.heading, text } }, verdict)];
+  const drafts = [{ ...draft, heading: continuationText(draft.heading, continuation.history) }];
   const hasClient = occurrencesOf(future.recorded).some(({ operation }) => operation !== undefined);
   return slideOf(future.source, (hasClient ? drafts : withClientsIntroduced(drafts))[0]!);
 }
@@ -87,14 +81,14 @@ function draftOfOutcome(future: Future, { history: { end: start } }: TurningSour
       ? null
       : draftOfUnseatings(future);
   if (result) return draftOfResult(future, result);
-  const lacksMajority = ![start, end].some((world) => hasMajority(connectivityOf(world)));
+  const isOutage = ![start, end].some((world) => hasMajority(connectivityOf(world)));
   const giveUp = topOf(['giveUp']);
-  if (lacksMajority && giveUp) {
+  if (isOutage && giveUp) {
     const draft = draftOfResult(future, giveUp);
-    return withSentence(draft, noMajorityText(draft.state));
+    return withSentence(draft, lastingOutageText(draft.state));
   }
   if (connectedLeaders(end).length === 0 && points.every((point) => partsOf(point, 'win').length === 0))
-    return draftOfStandstill(future, lacksMajority);
+    return draftOfStandstill(future, isOutage);
   const lesser = topOf(['unseatings', ...LESSER_RESULT_KINDS]);
   return lesser ? draftOfResult(future, lesser) : null;
 }
@@ -117,18 +111,10 @@ function draftOfUnseatings({ source, points, duration }: Future): SlideDraft {
   return { moment: point.moment, heading, picture: pictureOf(point, telling), state: telling };
 }
 
-function draftOfStandstill({ source, points, duration }: Future, lacksMajority: boolean): SlideDraft {
+function draftOfStandstill({ source, points, duration }: Future, isOutage: boolean): SlideDraft {
   const moment = endMoment(source.history);
   const state = stateAt(source, moment);
-  const heading = {
-    text:
-      lacksMajority && !state.world().hasLostSafetyGuarantees
-        ? 'no new write can be committed'
-        : 'no new leader is elected',
-    why: joinSentences(
-      lacksMajority ? noMajorityText(state) : `No election is won in the next ${duration}.`,
-      sentenceAbout('Meanwhile,', points, source),
-    ),
-  };
+  const { text, why } = standstillText(state, isOutage, duration);
+  const heading = { text, why: joinSentences(why, sentenceAbout('Meanwhile,', points, source)) };
   return { moment, heading, picture: pictureOfState(state), state };
 }

@@ -8,15 +8,14 @@ import type { Moment } from '#history/record/moment.ts';
 import { worldAt } from '#history/record/replay.ts';
 import type { PointChoices } from '#history/turning-points/find.ts';
 import type { TurningPoint } from '#history/turning-points/types.ts';
-import type { EventHeading } from '#narration/news/event-heading.ts';
 import type { HeadingView } from '#narration/news/heading.ts';
 import type { ClusterView } from '#narration/state/cluster-view.ts';
 import { headlineOf } from '#narration/state/headline.ts';
 import { listOfPoints } from '#narration/turning-points/bridge-text.ts';
 import { pointText } from '#narration/turning-points/point-text.ts';
-import { joinSentences, type Telling } from '#narration/turning-points/telling.ts';
+import { joinSentences, type PointText, type State, type Telling } from '#narration/turning-points/telling.ts';
 import type { World } from '#sim/state/world.ts';
-import type { SlidePicture, State } from './slide-picture.ts';
+import type { SlidePicture } from './slide-picture.ts';
 
 export interface TurningSource extends PointChoices {
   readonly history: History;
@@ -34,7 +33,7 @@ export interface TurningSlide extends SlidePicture {
 /** Its heading has the servers' standard names, and may be too long. */
 export interface SlideDraft {
   readonly moment: Moment;
-  readonly heading: EventHeading;
+  readonly heading: PointText;
   readonly picture: SlidePicture;
   readonly state: State;
 }
@@ -97,10 +96,6 @@ export const withSentence = (draft: SlideDraft, sentence: string): SlideDraft =>
   ...draft,
   heading: { ...draft.heading, why: joinSentences(draft.heading.why, sentence) },
 });
-
-/** A rule that is off needs an answer, even if nothing came of it. */
-export const survivesDisabledRules = ({ end, linearizabilityConflict }: History): boolean =>
-  end.disabledRules.length > 0 && end.violations.length === 0 && linearizabilityConflict === null;
 
 /** A client's name is a word of its own. In a command, it would be quoted or next to an equals sign. */
 const CLIENT_NAME = /(^|\. | )(C\d+)(?=’s | |\.?$|\. )(?![^“]*”)/;

@@ -12,7 +12,7 @@ import { entriesOf, type Occurrence, partsOf, serversOf, type TurningPoint } fro
 import { commandName } from '#narration/core/names.ts';
 import { shortEntryRange } from '#narration/core/numbers.ts';
 import { holdersOf } from '#narration/turning-points/log-text.ts';
-import type { Telling } from '#narration/turning-points/telling.ts';
+import type { State, Telling } from '#narration/turning-points/telling.ts';
 import type { ServerId, Term } from '#raft/core/types.ts';
 import type { SimOperation } from '#sim/state/operation.ts';
 import { nodeOf, type World } from '#sim/state/world.ts';
@@ -22,8 +22,6 @@ export interface SlidePicture {
   /** The one of the focus's views that a phone opens on. */
   readonly mainView: FocusView;
 }
-
-export type State = Pick<Telling, 'world' | 'view'>;
 
 export interface Pictured extends State {
   readonly point: TurningPoint;

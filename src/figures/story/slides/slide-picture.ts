@@ -4,7 +4,7 @@ import type { ToldPoint } from '#history/turning-points/outline.ts';
 import { unseatingsIn } from '#history/turning-points/routine.ts';
 import { entriesOf, partsOf, serversOf, type TurningKind } from '#history/turning-points/types.ts';
 import { abandonedWritesIn } from '#narration/turning-points/follow-up-text.ts';
-import type { Telling } from '#narration/turning-points/telling.ts';
+import type { State, Telling } from '#narration/turning-points/telling.ts';
 import { lastIndex } from '#raft/core/log.ts';
 import type { SimOperation } from '#sim/state/operation.ts';
 import type { ServerId } from '#raft/core/types.ts';
@@ -23,12 +23,11 @@ import {
   type Pictured,
   ringPicture,
   type SlidePicture,
-  type State,
   stepDownLabels,
 } from './slide-picture-parts.ts';
 import { violationPicture } from './slide-picture-violations.ts';
 
-export type { SlidePicture, State };
+export type { SlidePicture };
 
 const writePicture = ({ own, world }: Pictured): SlidePicture =>
   logsPicture({ entries: heldEntries(own, world()), noteTopics: ['log'] });

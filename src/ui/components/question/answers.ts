@@ -1,4 +1,5 @@
 /** Parses and formats lesson answers, and finds the items on the screen that can be chosen as an answer. */
+import type { Slide } from '#content/lessons/slides.ts';
 import { chosenOptionText } from '#content/lessons/poll-choices.ts';
 import { type AnswerOption, correctOptions, optionText, type WrongAnswerFeedback } from '#formats/multiple-choice.ts';
 import type { LessonAnswer, AnswerPrompt, LessonQuestion } from '#content/lessons/types.ts';
@@ -136,5 +137,5 @@ export const letteredOptions = (options: readonly AnswerOption[]): readonly stri
   options.map((option, i) => `${questionText.optionLetter(i)}: ${optionText(option)}`);
 
 /** Says which answer is correct, unless a story's headline, such as "Answer: Yes", already does. */
-export const spokenCorrectAnswer = (prompt: AnswerPrompt, headline: string): string =>
-  headline.startsWith('Answer: ') ? '' : `${questionText.correctAnswer}: ${correctAnswerText(prompt)}`;
+export const spokenCorrectAnswer = (prompt: AnswerPrompt, { headlineHasAnswer }: Slide): string =>
+  headlineHasAnswer ? '' : `${questionText.correctAnswer}: ${correctAnswerText(prompt)}`;

@@ -10,15 +10,21 @@ import type { LoadedStory } from './slide-links.ts';
 const RUN_NAME = 'continuation';
 const OUTCOME_MARKER: RunMarker = 'outcome';
 
-/** Returns the same story if it has a question, other endings or this slide already, or if nothing is decided. */
+/** A story gets no such slide if it has a question, other endings or this slide already, or if it ends in steps. */
+export function mayBeContinued({ lesson, runs }: LoadedStory): boolean {
+  const [recording, ...otherRuns] = Object.values(runs);
+  const isPlain = lesson.tellsTurningPoints && otherRuns.length === 0 && !lesson.steps.some(({ question }) => question);
+  return isPlain === true && !endsOnManualClock(recording!.storedRun.run);
+}
+
+/** Returns the same story if it may not be continued, or if nothing is decided. */
 export async function loadContinuedStory(
   story: LoadedStory,
   session: Pick<WorkerSession, 'request'>,
 ): Promise<LoadedStory> {
+  if (!mayBeContinued(story)) return story;
   const { lesson, runs } = story;
-  const [recording, ...otherRuns] = Object.values(runs);
-  const { run, recordedEnd: end, scenario } = recording!.storedRun;
-  if (otherRuns.length > 0 || lesson.steps.some(({ question }) => question) || endsOnManualClock(run)) return story;
+  const { run, recordedEnd: end, scenario } = Object.values(runs)[0]!.storedRun;
   const serverNames = scenario?.serverNames;
   const continuation = (await session.request({ type: 'getContinuation', run, end, serverNames }))?.value;
   if (!continuation) return story;

@@ -71,7 +71,7 @@ export function lessonSpeech(openLesson: OpenLesson, notice: string): Speech {
       const lead = [
         grade !== null && (mistake ? questionText.incorrect : questionText.correct),
         mistake ? `${lessonPlayerText.yourAnswer}: ${answerText(position.answer, question)}` : '',
-        (grade === null || Boolean(mistake)) && spokenCorrectAnswer(question.prompt, slide.headline),
+        (grade === null || Boolean(mistake)) && spokenCorrectAnswer(question.prompt, slide),
       ];
       return { lead, headline, text: [question.because, mistake ? feedbackText(mistake) : ''] };
     }

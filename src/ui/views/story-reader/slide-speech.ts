@@ -1,10 +1,10 @@
 import { gradeAnswer } from '#content/lessons/grading.ts';
 import type { Slide } from '#content/lessons/slides.ts';
-import { endsOnManualClock } from '#formats/manual-clock.ts';
 import { feedbackText, letteredOptions, spokenCorrectAnswer } from '#ui/components/question/answers.ts';
 import { questionText } from '#ui/components/question/text.ts';
 import type { Speech } from '#ui/components/viewer/speech.ts';
 import type { OpenLesson } from '#ui/store/index.ts';
+import { mayBeContinued } from '#ui/store/lessons/continuation.ts';
 import { isAtEnd } from './navigation.ts';
 import { readerText } from './text.ts';
 
@@ -14,10 +14,6 @@ interface ShownText extends Pick<Slide, 'headline' | 'caption'> {
   /** The label that the main button has at the end of the story, or '' if it is unavailable there. */
   readonly lastAction: string;
 }
-
-/** The slide "If the run continues" arrives after the first slide has been spoken. */
-const mayGainContinuation = ({ lesson, runs }: OpenLesson): boolean =>
-  lesson.tellsTurningPoints === true && Object.values(runs).some(({ storedRun }) => !endsOnManualClock(storedRun.run));
 
 /** What a screen reader says for a story's slide. */
 export function slideSpeech(story: OpenLesson, slide: Slide, shown: ShownText): Speech {
@@ -30,11 +26,12 @@ export function slideSpeech(story: OpenLesson, slide: Slide, shown: ShownText): 
     const mistake = grade?.wrongAnswerFeedback;
     const lead = [
       grade ? questionText.verdict(grade.isCorrect) : '',
-      !grade?.isCorrect && spokenCorrectAnswer(question!.prompt, headline),
+      !grade?.isCorrect && spokenCorrectAnswer(question!.prompt, slide),
     ];
     return { lead, headline, text: [caption, slide.caption, mistake ? feedbackText(mistake) : '', ...ending] };
   }
-  const count = step === 0 && mayGainContinuation(story) ? undefined : shown.stepCount;
+  // The slide "If the run continues" arrives after the first slide has been spoken.
+  const count = step === 0 && mayBeContinued(story) ? undefined : shown.stepCount;
   const lead = [part === undefined && readerText.slideNumber(step + 1, count), runChangeNotice];
   const asked =
     question?.prompt.kind === 'choice'
