@@ -20,6 +20,9 @@ const CERTAIN_SOFT_LINE_BREAK = /=(?<![?&;][a-z]{1,12}\\?=)\r?\n/gi;
 /** A line break ends a link after its last value, unless the next line has only the rest of that number. */
 const BREAK_AFTER_SLIDE = /([?&](?:slide|event)=(?:\d+|all))[\r\n\u2028\u2029]+(?![\r\n]|\d*(?:[?&]|\W*$))/gi;
 
+/** A reply starts each quoted line with a `>` for each level. An address bar drops the line break before them. */
+const QUOTE_MARKS = / ?>[> ]*/g;
+
 /** An encoded run, plan, task, assignment or submission. */
 export const PACKED_LINK = /^((plan|task|assignment|submission)\/)?\d/i;
 
@@ -28,7 +31,10 @@ export const PACKED_LINK = /^((plan|task|assignment|submission)\/)?\d/i;
  * Accepts a hash or a whole URL.
  */
 export function cleanUpHash(text: string): string {
-  const link = afterHash(undoEscapes(text)).trim();
+  const received = afterHash(undoEscapes(text)).trim();
+  // Only a checksum can confirm that these marks were added.
+  const unquoted = received.includes('>') ? undoEscapes(received.replaceAll(QUOTE_MARKS, '\n')) : received;
+  const link = PACKED_LINK.test(unquoted) ? unquoted : received;
   const [path = ''] = link.split(/[?&]/, 1);
   const parameters = link.slice(path.length);
   if (!PACKED_LINK.test(link))

@@ -190,3 +190,24 @@ test.each([
   for (const link of [RUNS[0]!, '#figure-8'])
     expect(await readLink(link + received)).toEqual(await readLink(link + sent));
 });
+
+describe('a link that a reply has wrapped and quoted', () => {
+  const link = `${RUN}?slide=1&event=41`;
+  const wrapped = (url: string, width: number, separator: string): string =>
+    url.match(new RegExp(`.{1,${width}}`, 'g'))!.join(separator);
+
+  test.each(['\r\n> ', '\n>> ', '\n> > ', '> ', '%3E%20', '%20%3E%20'])(
+    'opens with %j at any width',
+    async (separator) => {
+      const expected = await readLink(link);
+      for (let width = 20; width < link.length; width++)
+        expect(await readLink(wrapped(link, width, separator)), `${width}`).toEqual(expected);
+    },
+  );
+
+  test('is refused if a line is missing', async () =>
+    expect(await readLink(wrapped(link, 30, '\n> ').replace(/\n.*/, ''))).toMatchObject({ kind: 'unreadable' }));
+
+  test('keeps its slide if the next quoted line starts with a number', async () =>
+    expect(await readLink(`${wrapped(link, 30, '\n> ')}\n> 2 servers crash`)).toEqual(await readLink(link)));
+});
