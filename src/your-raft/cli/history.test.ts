@@ -9,6 +9,7 @@ import { callCli, createTempFolder } from '#cli/testing/session.ts';
 const files = createTempFolder();
 afterAll(() => files.remove());
 
+const SHOWS_NOTHING = 'No operation completed, so this history shows nothing about the store.';
 const EXAMPLE = historyHelp.match(/\{.*\}/g)!;
 
 test.each([
@@ -41,6 +42,34 @@ test('reports an empty history as linearizable with 0 operations', async () =>
     code: 0,
     out: 'Linearizable: 0 operations on 0 keys.',
   }));
+
+test.each([
+  [['ok', 'ok'], ['Linearizable: 2 operations on 1 key.']],
+  [
+    ['ok', 'info', 'fail'],
+    [
+      'Linearizable: 2 operations on 1 key.',
+      '1 operation has an unknown outcome.',
+      '1 operation failed, and is left out.',
+    ],
+  ],
+  [
+    ['info', 'info'],
+    ['Linearizable: 2 operations on 1 key.', '2 operations have an unknown outcome.', SHOWS_NOTHING],
+  ],
+  [
+    ['fail', 'fail'],
+    ['Linearizable: 0 operations on 0 keys.', '2 operations failed, and are left out.', SHOWS_NOTHING],
+  ],
+])('counts the operations without a result among writes that end with %j', async (types, lines) => {
+  const events = types.flatMap((type, i) =>
+    ['invoke', type].map((each) => `{:process ${i}, :type :${each}, :f :write, :value 1}`),
+  );
+  expect(await callCli('history', files.writeFile('outcomes.edn', events.join('\n')))).toMatchObject({
+    code: 0,
+    out: lines.join('\n'),
+  });
+});
 
 test('reports a stale read from standard input with its line numbers', async () => {
   const staleRead = '{"client":2,"op":"get","key":"x","result":"12","call":23,"return":24}';

@@ -1,6 +1,7 @@
 /** `history`: checks the client history of any key-value store for linearizability. */
 import { readHistory } from '#your-raft/formats/history-file/reader.ts';
 import {
+  describeIncomplete,
   describeSize,
   explainConflict,
   sourcePositionOf,
@@ -121,7 +122,7 @@ export function describeVerdict(name: string, file: HistoryFile, verdict: Linear
 
   switch (verdict.kind) {
     case 'linearizable':
-      return [`Linearizable: ${sizeText}.`];
+      return [`Linearizable: ${sizeText}.`, ...describeIncomplete(file)];
     case 'notLinearizable': {
       const { conflict } = verdict;
       const { length } = conflict.operations;

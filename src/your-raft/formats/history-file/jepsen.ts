@@ -35,7 +35,7 @@ export function readJepsenEvents(
   events: Iterable<RecordFields>,
   initialValue: RegisterValue,
   warn: WarningHandler,
-): OperationWithSpan[] {
+): { operations: OperationWithSpan[]; failedCount: number } {
   const pendingInvocations = new Map<string, Invocation>();
   const operations: OperationWithSpan[] = [];
   const requests: RegisterAction[] = [];
@@ -86,7 +86,8 @@ export function readJepsenEvents(
     operations,
     createMayBeStored(() => requests, initialValue),
   );
-  return operations.sort((a, b) => a.operation.call - b.operation.call);
+  operations.sort((a, b) => a.operation.call - b.operation.call);
+  return { operations, failedCount: requests.length - operations.length };
 }
 
 /** Returns the latest `:index`. A file that was sorted, or joined from several runs, has events out of order. */

@@ -36,13 +36,17 @@ export function readHistory(text: string, initial: RegisterValue = null): ReadHi
     const records = readRecords(text, warn);
     const [firstRecord] = records;
     const format = firstRecord !== undefined && isJepsenEvent(firstRecord) ? 'jepsen' : 'operations';
-    const operationsWithSpans = (format === 'jepsen' ? readJepsenEvents : readOperations)(records, initial, warn);
+    const { operations: operationsWithSpans, failedCount } =
+      format === 'jepsen'
+        ? readJepsenEvents(records, initial, warn)
+        : { operations: readOperations(records, initial, warn), failedCount: 0 };
     return {
       ok: true,
       format,
       text,
       operations: operationsWithSpans.map(({ operation }) => operation),
       spans: operationsWithSpans.map(({ span }) => span),
+      failedCount,
       hasSharedLines: new Set(operationsWithSpans.map(({ span }) => span.line)).size < operationsWithSpans.length,
       warnings: new Map([...findLookAlikeKeys(operationsWithSpans), ...firstLineByWarning]),
     };

@@ -29,6 +29,18 @@ export function describeSize({ operations }: HistoryFile): string {
   return `${pluralize(operations.length, 'operation', 'operations')} on ${pluralize(keys.size, 'key', 'keys')}`;
 }
 
+/** Returns zero or more sentences about the operations without a result, which any store could have produced. */
+export function describeIncomplete({ operations, failedCount }: HistoryFile): string[] {
+  const unknownCount = operations.filter((operation) => operation.return === undefined).length;
+  const sentences = [
+    unknownCount > 0 && `${pluralize(unknownCount, 'operation has', 'operations have')} an unknown outcome.`,
+    failedCount > 0 && `${pluralize(failedCount, 'operation failed, and is', 'operations failed, and are')} left out.`,
+  ].filter((sentence) => sentence !== false);
+  return sentences.length > 0 && unknownCount === operations.length
+    ? [...sentences, 'No operation completed, so this history shows nothing about the store.']
+    : sentences;
+}
+
 /** Returns zero or more sentences that explain the conflict. */
 export function explainConflict(file: HistoryFile, conflict: HistoryConflict): string[] {
   const sentences = conflict.kind === 'other' ? [] : [describeAnomaly(file, conflict)];

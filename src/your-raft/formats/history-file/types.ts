@@ -21,6 +21,8 @@ export interface HistoryFile {
   readonly operations: readonly HistoryOperation[];
   /** The record of each operation. For Jepsen, this is the `:ok` record if there is one, otherwise the `:invoke`. */
   readonly spans: readonly SourceSpan[];
+  /** The number of Jepsen's `:fail` operations, which had no effect and are left out of `operations`. */
+  readonly failedCount: number;
   /** Whether several operations are on one line, so that only the column tells them apart. */
   readonly hasSharedLines: boolean;
   /** Each warning, with the first line that it applies to. */

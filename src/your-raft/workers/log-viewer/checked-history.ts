@@ -4,7 +4,12 @@ import {
   type ExcerptQuery,
   type HistoryExcerpt,
 } from '#your-raft/formats/history-file/excerpt.ts';
-import { describeSize, explainConflict, sourcePositionOf } from '#your-raft/formats/history-file/report.ts';
+import {
+  describeIncomplete,
+  describeSize,
+  explainConflict,
+  sourcePositionOf,
+} from '#your-raft/formats/history-file/report.ts';
 import type { HistoryFile } from '#your-raft/formats/history-file/types.ts';
 import type { LinearizabilityVerdict } from '#linearizability/types.ts';
 
@@ -12,7 +17,7 @@ export interface HistoryCheckSummary {
   readonly verdict: LinearizabilityVerdict['kind'];
   /** For example, "4 operations on 1 key". */
   readonly sizeText: string;
-  /** Sentences about the conflict, or about where the search stopped. */
+  /** Sentences about the conflict, where the search stopped, or the operations without a result. */
   readonly explanation: readonly string[];
   /** The number of operations in the conflict: those that no sequential order explains. It is 0 if there is none. */
   readonly conflictSize: number;
@@ -52,6 +57,7 @@ function summarize(file: HistoryFile, verdict: LinearizabilityVerdict): HistoryC
   const failedKey = failedKeyOf(verdict);
   if (failedKey !== null) keys.add(failedKey);
   const explanation = conflict === null ? [] : explainConflict(file, conflict);
+  if (verdict.kind === 'linearizable') explanation.push(...describeIncomplete(file));
   if (verdict.kind === 'undecided')
     explanation.push(`The search stopped at line ${sourcePositionOf(file, verdict.stuckOperationIndex)}.`);
   return {

@@ -7,7 +7,7 @@ export const historyFileText = {
   file: (name: string, size: string): string => `${name}, ${size}`,
   linearizable:
     'In the order below, each operation takes effect at a single point between its request and its response.',
-  empty: 'The file contains no operations.',
+  empty: 'There are no operations to check.',
   conflict: (operationCount: number): string =>
     operationCount === 1
       ? 'No sequential order of the operations produces the marked operation’s result.'
