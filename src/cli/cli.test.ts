@@ -325,3 +325,13 @@ test('prints help for the program and for each command', async () => {
   }
   expect((await callCli()).code).toBe(2);
 });
+
+test('run names a winner that steps down immediately, and an elect step gives that reason', async () => {
+  const start = 'servers: 3\nrule off: stepsDownEarly\nelect S1\nreplicate\nremove S1';
+  const { out } = await callCli('run', files.writeFile('asks.raft', `${start}\nask everyone to vote for S1`));
+  expect(out).toMatch(
+    /S1 wins term 2 with votes from S2 and S3.* steps down[^]*Leaders: S1 in term 1 .*, S1 in term 2 /,
+  );
+  const { err } = await callCli('run', files.writeFile('elects.raft', `${start}\nelect S1`));
+  expect(err).toContain('S1 wins term 2, but steps down immediately');
+});

@@ -1,6 +1,7 @@
 /** The summary of a run that `raftarium run` prints. */
 import { type ServerNames, serverNameOf } from '#formats/server-names.ts';
 import { pluralize } from '#sim/util/english.ts';
+import { becameLeader, termAfter } from '#history/explain/lookup/events.ts';
 import { eventsFrom, type History } from '#history/index.ts';
 import {
   checkOf,
@@ -95,10 +96,9 @@ export function violationText(history: History, { event, check, ...rest }: Viola
 
 function leadersText(history: History): string {
   const leaders: string[] = [];
-  for (const { marks, before, after, at } of eventsFrom(history, 0)) {
-    if ((marks & EventMark.roleChange) === 0 || after?.volatile.role.name !== 'leader') continue;
-    if (before?.volatile.role.name === 'leader') continue;
-    leaders.push(`S${after.id} in term ${after.persistent.currentTerm} (${timeText(at)})`);
+  for (const event of eventsFrom(history, 0)) {
+    if ((event.marks & EventMark.roleChange) === 0 || !becameLeader(event)) continue;
+    leaders.push(`S${event.server} in term ${termAfter(event)} (${timeText(event.at)})`);
   }
   if (leaders.length === 0) return 'none elected';
   const omittedCount = leaders.length - MAX_LEADERS;

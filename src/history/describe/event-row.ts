@@ -2,6 +2,9 @@
  * Describes an event on demand, from the states before and after it, its message and the rules that fired. An outcome
  * is one thing that a server or client did in the event.
  */
+import { QUORUM_RULES } from '#raft/core/quorum.ts';
+import { activeRules } from '#raft/core/rules.ts';
+import { resizesQuorum } from '#sim/analysis/quorum-status.ts';
 import { bySeverity } from '#sim/checks/severity.ts';
 import { clientOfMessage, messageKind, summarizeMessage } from '#sim/network/message-kind.ts';
 import { delayedChangeOutcomes, transferStartOutcomes } from './availability/transfer.ts';
@@ -24,7 +27,8 @@ export function describeEvent(event: SimEvent, violations: readonly Violation[] 
   const violationOutcomes = bySeverity(violations).map((violation): EventOutcome => ({ what: 'violates', violation }));
   const outcomes = [...violationOutcomes, ...outcomesOf(event)];
   const firedRules = ruleReportsWithFacts(event, outcomes);
-  return { id, at, kind, server, cause, message: envelope?.id ?? NO_MESSAGE, marks, outcomes, firedRules };
+  const row = { id, at, kind, server, cause, message: envelope?.id ?? NO_MESSAGE, marks, outcomes, firedRules };
+  return resizesQuorum(activeRules(QUORUM_RULES, event.options)) ? { ...row, hasResizedQuorum: true } : row;
 }
 
 /** Returns the event's outcomes, most important first. There is always at least one. */

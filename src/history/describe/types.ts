@@ -20,4 +20,6 @@ export interface EventRow extends Pick<SimEvent, 'id' | 'at' | 'kind' | 'server'
   readonly outcomes: readonly EventOutcome[];
   /** The rules that fired in the event. */
   readonly firedRules: readonly DescribedReport[];
+  /** Set while a rule that is off makes the quorum smaller or larger than a majority. */
+  readonly hasResizedQuorum?: true;
 }

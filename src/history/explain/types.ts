@@ -93,6 +93,8 @@ export interface Explanation {
   readonly diagnosis: Diagnosis | null;
   /** The conflicting decisions behind each safety violation in the event, for those violations that have any. */
   readonly quorumConflicts: readonly QuorumConflict[];
+  /** Set while a rule that is off makes the quorum smaller or larger than a majority. */
+  readonly hasResizedQuorum?: true;
   /** Only for a query about an entry. */
   readonly entryFate?: EntryFate;
   /** Only for a query about the role of a running server. */

@@ -169,7 +169,14 @@ function deletedIn({ before, beforeCompaction, after }: SimEvent): Pick<EventNew
   let firstIndex = lastIndex;
   while (firstIndex > old.base.index + 1 && termAt(old, firstIndex - 1) !== termAt(current, firstIndex - 1))
     firstIndex--;
-  return { deleted: spanOf(old, firstIndex, lastIndex) };
+  const span = spanOf(old, firstIndex, lastIndex);
+  const [lookalike] = span.entries.flatMap(({ index, term, kind, text }) => {
+    const entry = entryAt(current, index);
+    return kind === 'command' && entry && entry.term !== term && entryText(entry) === text
+      ? { index, term, newTerm: entry.term }
+      : [];
+  });
+  return { deleted: { ...span, ...(lookalike && { lookalike }) } };
 }
 
 export function committedSpanOf({ end }: History, event: SimEvent, commit: EventOutcomeOf<'commits'>): CommittedSpan {

@@ -1,4 +1,7 @@
 /** Recognizes a write that a leader accepts although it can't get a majority for it. */
+import { configurationOf } from '#raft/core/configuration.ts';
+import { QUORUM_RULES } from '#raft/core/quorum.ts';
+import { activeRules } from '#raft/core/rules.ts';
 import { connectivityOf, quorumStatusAt } from '#sim/analysis/connectivity.ts';
 import { isolationReason, reachabilityOf } from '#sim/analysis/reachability.ts';
 import type { SimOperation } from '#sim/state/operation.ts';
@@ -31,11 +34,16 @@ export function stuckWriteIn(history: History, event: SimEvent): StuckWrite | nu
   const [network, leader] = [connectivityOf(world), nodeOf(world, event.server)];
   const { currentTerm } = leader.server.persistent;
   const reason = isolationReason(network, { id: leader.id, currentTerm });
-  if (reason === '' || world.disabledRules.length > 0) return null;
+  const changesQuorum = activeRules(QUORUM_RULES, world.options) !== QUORUM_RULES;
+  const ignoresTerms = reason === 'majorityInLaterTerm' && world.disabledRules.includes('acceptsOldLeader');
+  if (reason === '' || changesQuorum || ignoresTerms) return null;
   const { reached, responding } = reachabilityOf(network, leader.id);
+  const reach = quorumStatusAt(world, leader, reason === 'cannotReachMajority' ? reached : responding);
+  const { voters, outgoing } = configurationOf(leader.server, world.options);
   return {
     reason,
-    reach: quorumStatusAt(world, leader, reason === 'cannotReachMajority' ? reached : responding),
+    reach,
+    countsItself: (reach.group === 'old' ? outgoing : voters).includes(leader.id),
     isStale: world.nodes.some(
       ({ server }) => server.volatile.role.name === 'leader' && server.persistent.currentTerm > currentTerm,
     ),

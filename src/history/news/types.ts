@@ -43,6 +43,8 @@ export interface EntrySpan {
   readonly lastIndex: Index;
   /** The first few of them. */
   readonly entries: readonly NamedEntry[];
+  /** For deleted entries, the first one whose place is taken by the same command from another term. */
+  readonly lookalike?: { readonly index: Index; readonly term: Term; readonly newTerm: Term };
 }
 
 /** An AppendEntries to a follower whose log lacks or contradicts the leader's. */
@@ -92,6 +94,8 @@ export interface StuckWrite {
   readonly reason: Exclude<IsolationReason, ''>;
   /** The voters that the leader reaches, including itself. If those are a majority, the ones that can also reply. */
   readonly reach: QuorumStatus;
+  /** False if the leader is not one of the voters that `reach` counts. */
+  readonly countsItself: boolean;
   /** Whether another server has become the leader of a later term. */
   readonly isStale: boolean;
 }
@@ -123,6 +127,10 @@ export interface LogEnd {
   readonly index: Index;
   readonly term: Term;
 }
+
+/** Whether the first log, a candidate's, is less up-to-date than all others. With a rule off, a voter may deny one that isn't. */
+export const isOutdated = ([own, ...others]: readonly LogEnd[]): boolean =>
+  others.every(({ term, index }) => (term - own!.term || index - own!.index) > 0);
 
 export interface EventNews {
   readonly kind: NewsKind;

@@ -47,7 +47,7 @@ export function summarizeElection(events: readonly SimEvent[], decisive: SimEven
   const before = decisive.before!;
   const after = decisive.after!;
   const term = after.persistent.currentTerm;
-  const hasWon = after.volatile.role.name === 'leader';
+  const hasWon = after.volatile.role.name === 'leader' || becameLeader(decisive);
   const own = events.filter(({ server }) => server === candidate);
   const { role } = after.volatile;
   const tally = 'votes' in role ? grantingVotersIn(role.votes) : [];
@@ -56,7 +56,7 @@ export function summarizeElection(events: readonly SimEvent[], decisive: SimEven
   return {
     candidate,
     term,
-    role: after.volatile.role.name,
+    role: hasWon ? 'leader' : role.name,
     voters: [...voters].sort((a, b) => a - b),
     followsSilence: events.some(({ command, server }) => command?.name === 'expireMinTimeout' && voters.has(server)),
     attempts: own.filter(({ command }) => command?.name === 'timeout').length,

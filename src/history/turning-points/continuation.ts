@@ -1,4 +1,8 @@
-/** Lets a Live run go on by itself for a short time, on a fork. */
+/** Lets a run go on by itself for a short time, on a fork. */
+import type { ServerId } from '#raft/core/types.ts';
+import { workingLeader } from '#sim/analysis/leadership.ts';
+import { advanceTo, executeCommand, forkWorld, messagesInFlight, nodeOf, type World } from '#sim/index.ts';
+import { losesEverything } from '#sim/network/degraded-links.ts';
 import { forkHistory } from '../record/fork.ts';
 import type { History } from '../record/history.ts';
 import { advance, endMoment } from '../record/navigation.ts';
@@ -23,4 +27,23 @@ export function continuationOf(history: History): Continuation | null {
   shareScan(history, fork);
   advance(fork, now + TIMEOUTS_AHEAD * settings.electionTimeoutMax, { maxEvents: MAX_EVENTS_AHEAD });
   return { history: fork, points: findTurningPoints(fork, endMoment(history)) };
+}
+
+/** Returns the working leader if it keeps its role while the cluster is left to itself. */
+export function lastingLeader(world: World): ServerId | undefined {
+  const leader = workingLeader(world);
+  if (leader === undefined || world.externalRaftStep !== null) return undefined;
+  const future = forkWorld(world);
+  future.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommandIndex) };
+  if (world.isClockManual) {
+    // No timer fires between steps, so a healthy follower's can be overdue.
+    executeCommand(future, 'heartbeat', { server: leader });
+    for (const { id, from, to } of messagesInFlight(future))
+      if (id >= world.nextMessageId && !losesEverything(future, from, to))
+        executeCommand(future, 'deliver', { message: id });
+    executeCommand(future, 'setClock', { clock: 'auto' });
+  }
+  advanceTo(future, future.now + TIMEOUTS_AHEAD * world.settings.electionTimeoutMax, MAX_EVENTS_AHEAD);
+  const termIn = (state: World): number => nodeOf(state, leader).server.persistent.currentTerm;
+  return workingLeader(future) === leader && termIn(future) === termIn(world) ? leader : undefined;
 }

@@ -53,7 +53,7 @@ export const CLIENT_REASONS = {
     const reasons = {
       done: `The leader applied the command${result === '' ? '' : ` and returned ${dataText(result)}`}.`,
       unknown: 'The client never received a definite result.',
-      gaveUp: 'Every server that the client contacted rejected the command, so it had no effect.',
+      gaveUp: 'No server accepted the command, so it had no effect.',
     };
     const sessionReasons = {
       repeated: `The command was executed only once, and the leader returned the saved response${result === '' ? '' : ` (${dataText(result)})`}.`,

@@ -960,7 +960,7 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
     [
       { what: 'clientFinishesWrite', client: 1, command: 'x=8', outcome: 'gaveUp', result: '' },
       'C1 gives up on x=8',
-      'Every server that the client contacted rejected the command, so it had no effect.',
+      'No server accepted the command, so it had no effect.',
       '',
       'solid',
     ],

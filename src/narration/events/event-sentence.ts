@@ -8,6 +8,7 @@ import { NOBODY } from '#raft/core/ids.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import type { CommandName } from '#sim/index.ts';
 import { joinList, lowercaseFirst, plainText, type RichText, serverRef, richText } from '../core/parts.ts';
+import { partsWithQuorumTerm } from '../core/quorum-term.ts';
 import { fillTemplate } from '../core/rule-templates.ts';
 import type { OutcomeReason, Sentence, SentenceContext } from '../core/sentence.ts';
 import { NO_RULE } from '../core/sentence.ts';
@@ -122,7 +123,7 @@ function sentenceOfOutcome(outcome: EventOutcome, row: EventRow, actor: Actor): 
 
 function normalSentence(
   outcome: EventOutcome,
-  { server, firedRules: ruleReports, kind }: EventRow,
+  { server, firedRules: ruleReports, kind, hasResizedQuorum }: EventRow,
   actor: Actor,
 ): Sentence {
   if (!isAction(outcome)) return simulationSentence(outcome, server, actor);
@@ -135,9 +136,11 @@ function normalSentence(
   const rejectionReasonFor: SentenceContext['rejectionReasonFor'] = ({ rule, facts }, sender) =>
     fillTemplate(RULE_TEXT[rule]?.rejectionReasonInEventList, server, { ...facts, sender }) ??
     richText`The protocol does not allow it.`;
+  const given = giveReason(outcome, server, { ruleReports, rejectionReasonFor, isUserTriggered: kind === 'command' });
   return {
     headline: headlineOf([outcome], server),
-    ...giveReason(outcome, server, { ruleReports, rejectionReasonFor, isUserTriggered: kind === 'command' }),
+    ...given,
+    reason: partsWithQuorumTerm(given.reason, hasResizedQuorum),
   };
 }
 

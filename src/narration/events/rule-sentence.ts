@@ -2,6 +2,7 @@
 import type { EventRow, DescribedReport } from '#history/describe/types.ts';
 import { RULES } from '#raft/catalog/index.ts';
 import { type RichText, richText } from '../core/parts.ts';
+import { partsWithQuorumTerm } from '../core/quorum-term.ts';
 import { fillTemplate } from '../core/rule-templates.ts';
 import { RULE_TEXT } from './features.ts';
 
@@ -12,5 +13,7 @@ import { RULE_TEXT } from './features.ts';
  */
 export function ruleSentence({ rule, verdict, facts, isViolated }: DescribedReport, row: EventRow): RichText {
   const situation = isViolated ? 'whenDisabled' : verdict === 'tookEffect' ? 'whenApplied' : 'whenRejected';
-  return fillTemplate(RULE_TEXT[rule]?.[situation], row.server, facts) ?? richText`${RULES[rule].line}`;
+  const text = fillTemplate(RULE_TEXT[rule]?.[situation], row.server, facts);
+  // A violation and a rule's statement are about a true majority.
+  return text ? partsWithQuorumTerm(text, !isViolated && row.hasResizedQuorum) : richText`${RULES[rule].line}`;
 }

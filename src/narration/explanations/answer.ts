@@ -12,6 +12,7 @@ import type { RuleId } from '#raft/catalog/index.ts';
 import { NOBODY } from '#raft/core/ids.ts';
 import { formatClock } from '../core/numbers.ts';
 import { lowercaseFirst, type RichText, richText, serverRef, termRef } from '../core/parts.ts';
+import { partsWithQuorumTerm } from '../core/quorum-term.ts';
 import type { Sentence, SentenceRule } from '../core/sentence.ts';
 import type { Actor } from '../events/actor.ts';
 import {
@@ -81,7 +82,7 @@ export function answerOf(explanation: Explanation): Answer {
     sentences: [
       ...(fact?.sentences ?? []),
       ...(needsHeadline(explanation) ? [richText`${headline}.`] : []),
-      ...reasons,
+      ...reasons.map((reason) => partsWithQuorumTerm(reason, explanation.hasResizedQuorum)),
     ],
     serverNotes,
     rule: fact?.rule ?? ruleOfDiagnosis(diagnosis, event),

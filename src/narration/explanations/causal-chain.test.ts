@@ -277,7 +277,7 @@ describe('the explanation of an uncommitted entry', () => {
     ],
     ['cannotReachMajority', 'S1 can’t reach a majority.'],
     ['cannotHearMajority', 'S1 can’t receive replies from a majority.'],
-    ['majorityInLaterTerm', 'Too many servers have a higher term than S1 and reject its requests.'],
+    ['majorityInLaterTerm', 'Too many servers have a higher term than S1.'],
     ['paused', 'The leader, S1, is paused.'],
     ['noLeader', 'There is no leader to advance commitIndex.'],
   ])('says what blocks an entry that a majority stores: %s', (blocker, text) => {

@@ -17,7 +17,7 @@ function commandNames(span: EntrySpan): string {
   );
   const areCommands =
     entries.length === sizeOf(span) && entries.every(({ kind, text }) => kind === 'command' && text !== 'register');
-  return areCommands && names.length <= MAX_NAMES_LENGTH ? names : '';
+  return areCommands && !span.lookalike && names.length <= MAX_NAMES_LENGTH ? names : '';
 }
 
 export const isNamedByCommands = (span: EntrySpan): boolean => commandNames(span) !== '';

@@ -35,8 +35,8 @@ function mainHeading(news: EventNews, basis: News['basis']): EventHeading {
     return commandHeading(command, news, basis) ?? usual;
   const { text, why } = { ...usual, ...ownHeading({ ...news, row }, basis) };
   if (basis === 'nothing') return { text, why: '' };
-  // The usual reason names a rule that is off, if that rule made the difference.
-  const breaksRule = row.firedRules.some(({ isViolated }) => isViolated);
+  // The usual reason names a rule that is off, if that rule made the difference. So does a removed leader's own.
+  const breaksRule = row.firedRules.some(({ isViolated }) => isViolated) && !find(row, 'stepsDownAfterRemoval');
   return { text, why: breaksRule ? usual.why : why };
 }
 
@@ -98,6 +98,13 @@ function deletionHeading(news: EventNews, basis: News['basis']): Partial<EventHe
   const text = deletions.length > 1 ? deletionText(deletions) : `S${row.server} ${formatList(clauses, 'and')}`;
   if (!deleted) return { text, why: `Its entries conflict with S${sender}’s snapshot, which replaces them.` };
   if (!find(row, 'deletesEntries')) return { text };
+  if (deleted.lookalike) {
+    const { index, term, newTerm } = deleted.lookalike;
+    return {
+      text,
+      why: `Entry ${index} was from term ${term}, and conflicts with leader S${sender}’s, which is from term ${newTerm}.`,
+    };
+  }
   if (repair?.stage === 'accepted') {
     const reason =
       basis === 'raft'
@@ -110,9 +117,12 @@ function deletionHeading(news: EventNews, basis: News['basis']): Partial<EventHe
   return basis === 'raft' ? { text, why: `${subject} never committed, and ${conflict}` } : { text };
 }
 
-function winHeading({ row, lateVotes = 0 }: EventNews): Partial<EventHeading> {
+function winHeading(news: EventNews): Partial<EventHeading> {
+  const { row, lateVotes = 0 } = news;
   const { term, votes, voterCount, isJointConsensus } = find(row, 'becomesLeader')!;
-  const text = `S${row.server} wins the election${row.outcomes.some(isStepDown) ? ' and steps down' : ''}`;
+  if (row.outcomes.some(isStepDown))
+    return { ...stepDownHeading(news), text: `S${row.server} wins term ${term} and steps down immediately` };
+  const text = `S${row.server} wins the election`;
   const majority = isJointConsensus
     ? 'It has majorities of C_old and C_new'
     : voterCount === 1

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { shownHistory } from '#history/index.ts';
+import { describeEvent } from '#history/describe/event-row.ts';
+import { explain } from '#history/explain/explain.ts';
+import { eventsFrom, shownHistory } from '#history/index.ts';
 import { newsAt } from '#history/news/present.ts';
 import {
   type Changes,
@@ -11,6 +13,7 @@ import {
   manualRun,
   message,
   playSteps,
+  READ,
   replicate,
   restart,
   timeout,
@@ -20,6 +23,8 @@ import type { StepInput } from '#sim/steps/definitions.ts';
 import { pageViewOf } from '#frame/page-view.ts';
 import { headlineOf } from '../state/headline.ts';
 import { headingOf } from './heading.ts';
+import { ruleSentence } from '../events/rule-sentence.ts';
+import { answerOf } from '../explanations/answer.ts';
 import { plainText } from '../core/parts.ts';
 import { sentencesOf, withStepDownFirst } from '../events/event-sentence.ts';
 
@@ -171,4 +176,43 @@ test('an ordinary write is not told as a repair, and a repair that commits an en
     'x=2 is committed',
     'For S3, matchIndex is now 2 and nextIndex is 3, so S1 advances commitIndex to 2.',
   ]);
+});
+
+test('a deletion names the index and both terms if the same command takes the entry’s place', () => {
+  const replacedBy = (value: string) =>
+    linesAfter([elect(1), isolate(1), writeAt(1, '5'), elect(3), writeAt(3, value), HEAL, replicate(1)]).slice(1);
+  expect(replacedBy('5')).toEqual([
+    'S1 steps down and deletes entry 1',
+    'Entry 1 was from term 1, and conflicts with leader S3’s, which is from term 2.',
+  ]);
+  expect(replacedBy('6')[0]).toBe('S1 steps down and deletes x=5');
+});
+
+test('a quorum that a rule has resized is not called a majority, in the heading or in Why?', () => {
+  const textsAfter = (steps: readonly StepInput[], changes: Changes): readonly string[] => {
+    const history = shownHistory(playSteps(manualRun(5, { noop: false, ...changes }), steps));
+    const [reason] = answerOf(explain(history, { about: 'leader' })).sentences;
+    return [linesAfter(steps, 'state', changes)[1]!, plainText(reason!)];
+  };
+  expect(textsAfter([elect(1), crash(5)], { disabledRules: ['needsEveryone'] })).toEqual([
+    'No quorum: only 4 of 5 servers are up',
+    'S1 can’t reach a quorum.',
+  ]);
+  expect(textsAfter([elect(1), ...[3, 4, 5].map(crash)], { disabledRules: ['commitsByCount'] })).toEqual([
+    'No majority: only 2 of 5 servers are up',
+    'S1 can’t reach a majority.',
+  ]);
+});
+
+test('a rule’s count is a quorum while half is enough, but its violation is about a true majority', () => {
+  const history = shownHistory(
+    playSteps(manualRun(4, { disabledRules: ['halfIsEnough'] }), [elect(1), replicate(), READ]),
+  );
+  const texts = [...eventsFrom(history, 0)].flatMap((event) => {
+    const row = describeEvent(event);
+    return row.firedRules.map((report) => plainText(ruleSentence(report, row)));
+  });
+  expect(texts.join()).toContain('is confirmed by 2 voters, and a quorum requires 2');
+  expect(texts.join()).toContain('S1 has only 2 of 4 votes, which is not a majority.');
+  expect(texts.join()).not.toContain('a majority requires');
 });

@@ -1,5 +1,5 @@
 /** Words an election that fails, and a write that gets no majority. The sentences need no picture or earlier heading. */
-import type { Defeat, StuckWrite } from '#history/news/types.ts';
+import { type Defeat, isOutdated, type StuckWrite } from '#history/news/types.ts';
 import { NOBODY, type ServerId } from '#raft/core/types.ts';
 import { capitalize, plural, shortServerNames } from '#sim/util/english.ts';
 import { commandName } from '../core/names.ts';
@@ -19,14 +19,18 @@ export function defeatHeading(defeat: Defeat): EventHeading {
 }
 
 function missingVotesText(
-  { candidate, term, isPreVote }: Defeat,
+  { candidate, term, isPreVote, comparedLogs }: Defeat,
   { reason, voters }: Defeat['missingVotes'][number],
 ): string {
   const vote = isPreVote ? 'pre-vote' : 'vote';
   const they = (one: string, several: string) => `${shortServerNames(voters)} ${plural(voters.length, one, several)}`;
   switch (reason) {
-    case 'logNotUpToDate':
-      return `${they(`denies its ${vote}`, `deny their ${vote}s`)}, because S${candidate}’s log is less up-to-date`;
+    case 'logNotUpToDate': {
+      const cause = isOutdated(comparedLogs)
+        ? `, because S${candidate}’s log is less up-to-date`
+        : ' on comparing logs';
+      return `${they(`denies its ${vote}`, `deny their ${vote}s`)}${cause}`;
+    }
     case 'votedFor':
       return `${they('has', 'have')} already voted in term ${term}`;
     case 'newerTerm':
@@ -43,7 +47,7 @@ function missingVotesText(
 export function stuckWriteHeading(
   leader: ServerId,
   command: string,
-  { reason, reach, isStale }: StuckWrite,
+  { reason, reach, countsItself, isStale }: StuckWrite,
 ): EventHeading {
   const accepts = `S${leader} accepts ${commandName(command)}`;
   const text = `${accepts} but can’t commit it`;
@@ -55,7 +59,14 @@ export function stuckWriteHeading(
     };
   const { agreedCount, voterCount, needed, group } = reach;
   const voters = `${agreedCount} of ${voterCount} ${plural(voterCount, 'voter', 'voters')}${group ? ` in C_${group}` : ''}`;
-  const count = (verb: string) => `${staleness}Only ${voters} can ${verb} the entry, and a majority is ${needed}.`;
+  const configuration = group ? `C_${group}` : 'the new configuration';
+  const ownCopy = countsItself
+    ? ''
+    : ` S${leader}’s own copy doesn’t count, because S${leader} isn’t one of those voters.`;
+  const count = (verb: string): string =>
+    agreedCount === 0
+      ? `${staleness}No voter in ${configuration} can ${verb} the entry.${ownCopy}`
+      : `${staleness}Only ${voters} can ${verb} the entry, and a majority is ${needed}.${ownCopy}`;
   // An entry that reaches a majority is committed, even if its leader never learns that.
   return reason === 'cannotHearMajority'
     ? { text: `${accepts} but can’t hear from a majority`, why: count('acknowledge') }

@@ -267,7 +267,7 @@ describe('the headline', () => {
     );
     const overtakenLeader = cluster([leader(1, 3), follower(2, 4), follower(3, 4), follower(4, 4), follower(5, 3)]);
     expect(headlineText(overtakenLeader)).toBe(
-      'S1 is the leader of term 3 but can’t commit new entries. Too many servers have a higher term than S1 and reject its requests.',
+      'S1 is the leader of term 3 but can’t commit new entries. Too many servers have a higher term than S1.',
     );
     const isolatedView = cluster(
       [candidate(1, 9, [1, 0, 0, 0, 0]), follower(2, 3), leader(3, 3), follower(4, 3), follower(5, 3)],

@@ -5,7 +5,8 @@
 import { allVotersIn, isJoint } from '#raft/core/configuration.ts';
 import { type ServerId, type Term, Vote } from '#raft/core/types.ts';
 import { hasQuorum } from '#raft/core/quorum.ts';
-import { FINAL_VOTE_RULES, type QuorumStatus } from '#sim/analysis/quorum-status.ts';
+import { quorumRulesWithDisabledRules } from '#raft/disabled-rules/index.ts';
+import { FINAL_VOTE_RULES, type QuorumStatus, resizesQuorum } from '#sim/analysis/quorum-status.ts';
 import { checkOf, isEarlyCheck, mostSevereViolation, violationSentence } from '#sim/index.ts';
 import { splitSentences } from '#sim/util/english.ts';
 import { conflictHeadline, conflictDetail } from '../linearizability/conflict-headline.ts';
@@ -13,6 +14,7 @@ import { mayStillWin, unavailableVoters } from './election-prospects.ts';
 import { membershipActivityOf } from './membership-headline.ts';
 import { rivalsBlockedBy, leaderActivityOf } from './leader-activity.ts';
 import { plainText, type RichText, richText, serverRef, termRef } from '../core/parts.ts';
+import { withQuorumTerm } from '../core/quorum-term.ts';
 import { replicationText, commitUnknownToLeaderText } from './replication-headline.ts';
 import { violationText } from '../safety/violation-text.ts';
 import { STATE_TEXT as TEXT } from './state-text.ts';
@@ -63,7 +65,16 @@ export function headlineOf(view: ClusterView): StateHeadline {
     preVoteHeadline(view, overview) ??
     waitingHeadline(view, overview);
   const detail = result.isViolation ? result.detail : `${commitUnknownToLeaderText(view)} ${result.detail}`.trim();
-  return { summary: result.text, ...result, detail, sentence: result.sentence ?? conclusionOf(detail) };
+  const { text, summary = text, sentence = conclusionOf(detail) } = result;
+  const isResized = !result.isViolation && resizesQuorum(quorumRulesWithDisabledRules(view.disabledRules ?? []));
+  const worded = (words: string): string => withQuorumTerm(words, isResized);
+  return {
+    ...result,
+    text: worded(text),
+    summary: worded(summary),
+    detail: worded(detail),
+    sentence: worded(sentence),
+  };
 }
 
 /** A detail gives a count first, and then what follows from it. The note about joint consensus is general. */

@@ -171,8 +171,7 @@ export const STATE_TEXT = {
 
   isLeaderOf,
   cannotCommit: (id: ServerId, term: Term): RichText => richText`${isLeaderOf(id, term)} but can’t commit new entries`,
-  higherTerms: (id: ServerId): RichText =>
-    richText`Too many servers have a higher term than ${serverRef(id)} and reject its requests.`,
+  higherTerms: (id: ServerId): RichText => richText`Too many servers have a higher term than ${serverRef(id)}.`,
   /** For a leader with CheckQuorum that doesn't hear from a majority. */
   stepsDownSoon: (id: ServerId): RichText =>
     richText`${serverRef(id)} will step down unless it hears from a majority soon.`,

@@ -1,5 +1,6 @@
 /** Words what happens beyond the end of a recording. */
 import type { History } from '#history/record/history.ts';
+import { hasConnectedMajority } from '#sim/analysis/connectivity.ts';
 import type { EventHeading } from '../news/event-heading.ts';
 import { survivesDisabledRules } from './ending-text.ts';
 import { joinSentences, type State, withoutOpeningCapital } from './telling.ts';
@@ -10,8 +11,9 @@ export const continuationText = ({ text, why }: EventHeading, future: History): 
 });
 
 /** The state's headline counts the servers that are up. */
-export function lastingOutageText({ view }: State): string {
+export function lastingOutageText({ view, world }: State): string {
   const { text, isOutage } = view().headline;
+  if (!isOutage && hasConnectedMajority(world())) return '';
   return `${isOutage ? text : 'No server can exchange messages with a majority'}. That lasts until a fault is repaired.`;
 }
 

@@ -1,13 +1,13 @@
 /** Says why a server timed out. A fault is a cause only if it still lasts at the timeout. */
-import { findLastEvent } from '#history/queries/event-search.ts';
+import { campaignIn } from '#history/news/types.ts';
 import { afterEvents } from '#history/record/moment.ts';
 import { worldAt } from '#history/record/replay.ts';
 import { isForcedEarly, whyUnheard } from '#history/turning-points/follow-ups/challenges.ts';
 import { commandOf } from '#history/turning-points/fold.ts';
-import type { Occurrence } from '#history/turning-points/types.ts';
+import { occurrencesBefore } from '#history/turning-points/scan.ts';
+import { type Occurrence, partsOf } from '#history/turning-points/types.ts';
 import type { ServerId } from '#raft/core/types.ts';
-import { isConnectedToQuorum, connectedLeaders } from '#sim/analysis/connectivity.ts';
-import { EventMark } from '#sim/state/types.ts';
+import { connectedLeaders, isConnectedToMajority } from '#sim/analysis/connectivity.ts';
 import { isCut, nodeOf, type World } from '#sim/state/world.ts';
 import { hasWonRace, raceText } from '../news/event-heading.ts';
 import type { Telling } from './telling.ts';
@@ -21,34 +21,55 @@ export interface Silence {
 export const electionIn = (news: Occurrence['news'] | undefined) =>
   news?.row.outcomes.find((outcome) => outcome.what === 'startsElection');
 
-/** Returns the parts since the last win, including it, up to the event. */
-function partsOfReign({ earlier, point }: Pick<Telling, 'earlier' | 'point'>, eventId: number): readonly Occurrence[] {
-  const parts = [...earlier, point].flatMap((each) => each.parts).filter(({ moment }) => moment.events <= eventId);
-  const start = parts.findLastIndex(({ kind }) => kind === 'win');
-  return start < 0 ? [] : parts.slice(start);
+/** Returns all that has happened from the last win that the reader knows of up to the event. */
+function partsOfReign({ history, earlier, point }: Telling, eventId: number): readonly Occurrence[] {
+  const wins = [...earlier, point].flatMap((each) => partsOf(each, 'win'));
+  const win = wins.findLast(({ moment }) => moment.events <= eventId);
+  return win
+    ? [win, ...occurrencesBefore(history, eventId).filter(({ moment }) => moment.events >= win.moment.events)]
+    : [];
 }
+
+const worldBefore = ({ history }: Telling, { news }: Occurrence): World => worldAt(history, afterEvents(news.row.id));
 
 export function silenceAt(telling: Telling, server: ServerId, eventId: number): Silence | null {
   const reign = partsOfReign(telling, eventId);
   const leader = reign[0]?.server;
   if (leader === undefined || leader === server) return null;
   if (isForcedEarly(telling.history, eventId)) return null;
-  const cause = causeOfSilence(worldAt(telling.history, afterEvents(eventId)), reign, server);
+  const cause = causeOfSilence(telling, worldAt(telling.history, afterEvents(eventId)), reign, server);
   return cause && { leader, cause };
 }
 
-function causeOfSilence(world: World, reign: readonly Occurrence[], server: ServerId): Silence['cause'] | null {
+function causeOfSilence(
+  telling: Telling,
+  world: World,
+  reign: readonly Occurrence[],
+  server: ServerId,
+): Silence['cause'] | null {
   const leader = reign[0]!.server;
-  const end = reign.find(
-    (part) => part.server === leader && (part.kind === 'stepDown' || commandOf(part)?.name === 'crash'),
-  );
+  const own = reign.filter((part) => part.server === leader);
+  const end = own.find((part) => part.kind === 'stepDown' || commandOf(part)?.name === 'crash');
   const { status } = nodeOf(world, leader);
-  if (end?.kind === 'stepDown') return 'stepDown';
-  if (end) return status === 'down' ? 'crash' : 'restart';
+  if (end) {
+    const cause = end.kind === 'stepDown' ? 'stepDown' : status === 'down' ? 'crash' : 'restart';
+    const then = worldBefore(
+      telling,
+      cause === 'restart' ? own.find((part) => commandOf(part)?.name === 'restart')! : end,
+    );
+    const { role, leaderId } = nodeOf(then, server).server.volatile;
+    const hasCampaigned = reign.some(
+      (part) =>
+        part.moment.events <= then.events && campaignIn(part.news) && (cause === 'restart' || part.server === server),
+    );
+    // What becomes of the leader changes nothing for a server that has stopped hearing it, or waiting for it.
+    const isWaiting = role.name === 'follower' && (leaderId === leader || !hasCampaigned);
+    return isWaiting && !isCut(then, leader, server) ? cause : null;
+  }
   if (status !== 'up') return 'stop';
   const unheard = whyUnheard(world, leader, server);
   if (unheard) return unheard;
-  return !isConnectedToQuorum(world, leader) && isCut(world, leader, server) ? 'lostMajority' : null;
+  return !isConnectedToMajority(world, leader) && isCut(world, leader, server) ? 'lostMajority' : null;
 }
 
 /** `verb` is what the server did, such as "timed out". */
@@ -65,35 +86,45 @@ export function silenceText(server: ServerId, { leader, cause }: Silence, verb: 
   return texts[cause];
 }
 
-/** For a win. Returns '' for the first election. */
+/** For a win. Returns '' for an ordinary first election. */
 export function causeOfElection(telling: Telling): string {
   const { candidacy, server } = telling.point.main;
   const election = electionIn(candidacy);
   if (!candidacy || !election) return '';
   if (election.timeoutNowSender) return `S${election.timeoutNowSender} sent TimeoutNow to S${server}.`;
-  const last = telling.earlier
-    .flatMap(({ parts }) => parts)
-    .findLast(({ kind, disabledLeader }) => kind === 'win' || kind === 'split' || disabledLeader !== undefined);
-  if (last === undefined || last.moment.events > candidacy.row.id) return '';
+  const { id } = candidacy.row;
+  const world = worldAt(telling.history, afterEvents(id));
+  if (hasRegainedMajority(telling, world))
+    return election.isRepeat
+      ? `S${server} timed out again, and this time it could reach a majority.`
+      : `S${server} could reach a majority again when it asked for votes.`;
+  const last = telling.earlier.flatMap(({ parts }) => parts).findLast(changesLeadership);
+  if (last === undefined || last.moment.events > id) return '';
   if (last.kind === 'split' && last.term + 1 === election.term && hasWonRace(candidacy))
     return `${raceText(candidacy)} after the split vote.`;
   if (last.kind === 'split') return `After the split vote, S${server} starts a new election.`;
-  const silence = silenceAt(telling, server, candidacy.row.id);
-  if (election.isRepeat && silence?.cause !== 'stepDown' && wasCutOff(telling, server, candidacy.row.id))
-    return `S${server} timed out again, and this time it could reach a majority.`;
-  // It was campaigning before the last leader came back.
-  if (election.isRepeat && silence?.cause === 'restart') return `S${server} timed out again and asked for votes.`;
+  const silence = silenceAt(telling, server, id);
   // The timeout that started a pre-vote may precede the fault.
   if (silence) return silenceText(server, silence, election.followsPreVote ? 'became a candidate' : 'timed out');
-  const [leader] = connectedLeaders(worldAt(telling.history, afterEvents(candidacy.row.id)));
+  const [leader] = connectedLeaders(world);
   return candidacy.row.kind === 'command' && leader !== undefined && !election.followsPreVote
     ? `S${server} was made to time out while S${leader} still led.`
-    : `S${server} timed out and asked for votes.`;
+    : `S${server} timed out${election.isRepeat ? ' again' : ''} and asked for votes.`;
 }
 
-/** Whether the server couldn't reach a majority at its previous timeout, but can at this one. */
-function wasCutOff({ history }: Telling, server: ServerId, eventId: number): boolean {
-  const previous = findLastEvent(history, eventId, EventMark.termChange, server);
-  const isConnectedAt = (id: number): boolean => isConnectedToQuorum(worldAt(history, afterEvents(id)), server);
-  return previous?.server === server && !isConnectedAt(previous.id) && isConnectedAt(eventId);
+const changesLeadership = ({ kind, lackedVoters, disabledLeader }: Occurrence): boolean =>
+  kind === 'win' || (kind === 'split' && !lackedVoters) || disabledLeader !== undefined;
+
+/** Whether the winner had no majority at the last futile timeout, and starts its first election with one in `world`. */
+function hasRegainedMajority(telling: Telling, world: World): boolean {
+  const { server } = telling.point.main;
+  const last = occurrencesBefore(telling.history, world.events).findLast(
+    (part) =>
+      changesLeadership(part) || part.kind === 'futileTimeout' || (part.kind === 'candidacy' && part.server === server),
+  );
+  return (
+    last?.kind === 'futileTimeout' &&
+    !isConnectedToMajority(worldBefore(telling, last), server) &&
+    isConnectedToMajority(world, server)
+  );
 }

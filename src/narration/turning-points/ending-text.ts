@@ -1,7 +1,8 @@
 /** Words the start of a run, and what its last slide says about its end. */
 import type { History } from '#history/record/history.ts';
 import { isFinalResult } from '#history/turning-points/closing.ts';
-import { lastingLeader, workingLeader } from '#sim/analysis/leadership.ts';
+import { lastingLeader } from '#history/turning-points/continuation.ts';
+import { workingLeader } from '#sim/analysis/leadership.ts';
 import type { SimOperation } from '#sim/state/operation.ts';
 import { nodeOf, type World } from '#sim/state/world.ts';
 import type { EventHeading } from '../news/event-heading.ts';

@@ -1,15 +1,22 @@
 /** Words a fault or a repair by what it means for this cluster. */
 import { afterEvents } from '#history/record/moment.ts';
-import { worldAt } from '#history/record/replay.ts';
+import { eventById, worldAt } from '#history/record/replay.ts';
 import { commandOf } from '#history/turning-points/fold.ts';
+import { entriesIn } from '#history/turning-points/scanned-event.ts';
 import { type Occurrence, partsOf, serversOf } from '#history/turning-points/types.ts';
 import type { ServerId } from '#raft/core/types.ts';
-import { connectivityOf, isConnectedToQuorum, connectedLeaders } from '#sim/analysis/connectivity.ts';
-import { hasMajority, isolationReason } from '#sim/analysis/reachability.ts';
+import {
+  connectivityOf,
+  hasConnectedMajority,
+  isConnectedToMajority,
+  connectedLeaders,
+} from '#sim/analysis/connectivity.ts';
+import { isolationReason } from '#sim/analysis/reachability.ts';
 import { nodeOf, type World } from '#sim/state/world.ts';
 import { reconnectionsText } from '../events/reconnections.ts';
 import { isolatedServerOf } from '../news/command-heading.ts';
 import { workingLeader } from '#sim/analysis/leadership.ts';
+import { instantChangeText } from './membership-text.ts';
 import { joinSentences, playgroundHeading, type PointText, serversThat, type Telling } from './telling.ts';
 
 const MAJORITY_IS_BACK = 'A majority can exchange messages again.';
@@ -19,23 +26,45 @@ interface Consequence extends Pick<PointText, 'why' | 'confirmsLeader'> {
   readonly tellsMajority?: boolean;
 }
 
-export function faultText({ history, point, world }: Telling): PointText {
+export function faultText(telling: Telling): PointText {
+  const { history, point, world } = telling;
+  const change = instantChangeText(telling);
+  if (change !== '') return { text: playgroundHeading(point.main).text, why: change };
   const faults = partsOf(point, 'fault');
   const [before, after] = [worldAt(history, afterEvents(faults[0]!.news.row.id)), world()];
   const { disabledLeader } = faults.findLast((fault) => fault.disabledLeader) ?? {};
   const leader = disabledLeader === undefined ? undefined : nodeOf(after, disabledLeader);
   const consequence = consequenceOf(faults, before, after);
-  const remark = !hasMajority(connectivityOf(after))
+  const remark = !hasConnectedMajority(after)
     ? consequence?.tellsMajority
       ? ''
       : 'No server can exchange messages with a majority.'
     : leader?.status === 'up' && leader.server.volatile.role.name === 'leader'
       ? `S${leader.id} still believes that it leads term ${leader.server.persistent.currentTerm}.`
-      : hasMajority(connectivityOf(before)) || consequence?.tellsMajority
+      : hasConnectedMajority(before) || consequence?.tellsMajority
         ? ''
         : MAJORITY_IS_BACK;
   const { text, why } = serversOf(faults).length > 1 ? groupHeading(faults) : playgroundHeading(point.main);
-  return { text, why, ...consequence, remark };
+  return { text, ...consequence, why: joinSentences(consequence?.why ?? why, lostCommitIndexText(telling)), remark };
+}
+
+/** Returns the servers that restart in the point, and whose commitIndex stays below a write that it had reached. */
+export function serversWithLowerCommitIndex({ history, point }: Telling): readonly ServerId[] {
+  const restarts = partsOf(point, 'fault').filter((fault) => commandOf(fault)!.name === 'restart');
+  function staysLower({ server, news }: Occurrence): boolean {
+    const { persistent, volatile } = eventById(history, news.row.id)!.before!;
+    const { commitIndex } = nodeOf(history.end, server).server.volatile;
+    return (
+      commitIndex < volatile.commitIndex && entriesIn(persistent.log, commitIndex + 1, volatile.commitIndex).length > 0
+    );
+  }
+  return serversOf(restarts.filter(staysLower));
+}
+
+function lostCommitIndexText(telling: Telling): string {
+  const servers = serversWithLowerCommitIndex(telling);
+  if (servers.length === 0) return '';
+  return `${serversThat(servers, 'has lost its commitIndex, and applies', 'have lost their commitIndex, and apply')} entries again only once a leader says that they are committed.`;
 }
 
 function groupHeading(faults: readonly Occurrence[]): PointText {
@@ -60,7 +89,7 @@ function consequenceOf(faults: readonly Occurrence[], before: World, after: Worl
   const { news } = faults.at(-1)!;
   const command = commandOf(faults.at(-1)!);
   const leader = workingLeader(before);
-  const majority = leader === undefined ? undefined : majorityOfLeader(leader, after);
+  const majority = leader === undefined ? undefined : majorityOfLeader(leader, before, after);
   const keepsMajority = majority?.confirmsLeader === true;
   switch (command?.name) {
     case 'crash':
@@ -93,17 +122,19 @@ function consequenceOf(faults: readonly Occurrence[], before: World, after: Worl
   }
 }
 
-function majorityOfLeader(leader: ServerId, after: World): Consequence | undefined {
-  if (leader === workingLeader(after))
-    return { why: `The leader S${leader} still has a majority.`, confirmsLeader: true };
-  return nodeOf(after, leader).status === 'up' && !isConnectedToQuorum(after, leader)
-    ? { why: `The leader S${leader} no longer has a majority.`, tellsMajority: true }
+function majorityOfLeader(leader: ServerId, before: World, after: World): Consequence | undefined {
+  if (!isConnectedToMajority(after, leader))
+    return nodeOf(after, leader).status === 'up' && isConnectedToMajority(before, leader)
+      ? { why: `The leader S${leader} no longer has a majority.`, tellsMajority: true }
+      : undefined;
+  return leader === workingLeader(after)
+    ? { why: `The leader S${leader} still has a majority.`, confirmsLeader: true }
     : undefined;
 }
 
 function healingText(before: World, after: World): Consequence {
-  const back = after.nodes.flatMap(({ id, status }) =>
-    status === 'up' && isConnectedToQuorum(after, id) && !isConnectedToQuorum(before, id) ? id : [],
+  const back = after.nodes.flatMap(({ id }) =>
+    isConnectedToMajority(after, id) && !isConnectedToMajority(before, id) ? id : [],
   );
   const leader = workingLeader(after);
   const term = leader && nodeOf(after, leader).server.persistent.currentTerm;
@@ -112,7 +143,7 @@ function healingText(before: World, after: World): Consequence {
     const { persistent, volatile } = nodeOf(after, id).server;
     return volatile.role.name === 'leader' && isolationReason(connectivityOf(after), { id, ...persistent }) !== '';
   });
-  const tellsMajority = back.length > 0 && !hasMajority(connectivityOf(before));
+  const tellsMajority = back.length > 0 && !hasConnectedMajority(before);
   const confirmsLeader = isUnchallenged && connectedLeaders(before).length === 0;
   const reach =
     back.length === 0 ? 'Every link works again.' : `${serversThat(back, 'can', 'can')} reach a majority again.`;

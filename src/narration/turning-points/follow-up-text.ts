@@ -9,11 +9,12 @@ import {
   partsOf,
   serversOf,
 } from '#history/turning-points/types.ts';
-import { isConnectedToQuorum } from '#sim/analysis/connectivity.ts';
+import { isConnectedToMajority, isConnectedToQuorum } from '#sim/analysis/connectivity.ts';
 import { clientCommandText } from '#sim/state/command-text.ts';
 import type { SimOperation } from '#sim/state/operation.ts';
 import { nodeOf, type World } from '#sim/state/world.ts';
 import { formatList, plural } from '#sim/util/english.ts';
+import { withQuorumTerm } from '../core/quorum-term.ts';
 import { clientNameIn, isAction } from '../outcomes/wording.ts';
 import { pendingReadsText } from '../state/state-text.ts';
 import { entriesThat, isCommitted, namesOf, writeItemsOf } from './log-text.ts';
@@ -41,13 +42,16 @@ export function waitingReadText({ point: { main }, world }: Telling): PointText 
   const wait = queued
     ? pendingReadsText({ ...queued, count: 1 }).replace(/^a read/, 'It')
     : 'It is waiting for its log entry to be committed';
-  const isCutOff = !isConnectedToQuorum(world(), server);
+  const isCutOff = !isConnectedToQuorum(world(), server) && !isConnectedToMajority(world(), server);
   const isLeader = nodeOf(world(), server).server.volatile.role.name === 'leader';
   const confirmation = queued?.waitsFor === 'round' ? ', so it can’t confirm that it still leads' : '';
   const text = `C${operation!.client}’s read waits at S${server}`;
   return {
     text,
-    why: joinSentences(`${wait}.`, isCutOff && `S${server} can’t exchange messages with a majority${confirmation}.`),
+    why: joinSentences(
+      `${withQuorumTerm(wait, news.row.hasResizedQuorum)}.`,
+      isCutOff && `S${server} can’t exchange messages with a majority${confirmation}.`,
+    ),
     ...(isCutOff && isLeader && { title: `S${server} can’t serve a read without a majority` }),
   };
 }

@@ -1,5 +1,6 @@
 /** Finds a run's title. It is true at the run's end, and names a cause with its effect where the run has one. */
 import { campaignIn } from '#history/news/types.ts';
+import { lastingLeader } from '#history/turning-points/continuation.ts';
 import { commandOf } from '#history/turning-points/fold.ts';
 import { byImportance, disablesLeader, disruptionIn } from '#history/turning-points/importance.ts';
 import {
@@ -11,16 +12,22 @@ import {
   type TurningKind,
   type TurningPoint,
 } from '#history/turning-points/types.ts';
+import { hasQuorum } from '#raft/core/quorum.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import { configurationText, currentConfiguration, memberStatusIn } from '#sim/analysis/configuration.ts';
-import { connectivityOf } from '#sim/analysis/connectivity.ts';
-import { hasMajority } from '#sim/analysis/reachability.ts';
+import {
+  connectivityOf,
+  hasConnectedMajority,
+  isConnectedToMajority,
+  majorityStatusAt,
+} from '#sim/analysis/connectivity.ts';
+import { hasConnectedQuorum } from '#sim/analysis/reachability.ts';
 import type { CommandName } from '#sim/index.ts';
 import { commitsAt } from '#sim/state/commits.ts';
 import { nodeOf, type World } from '#sim/state/world.ts';
 import { abandonedWritesIn } from './follow-up-text.ts';
-import { isRejoined, lastingLeader, workingLeader } from '#sim/analysis/leadership.ts';
-import { entriesThat, isCommitted, namesOf } from './log-text.ts';
+import { isRejoined, workingLeader } from '#sim/analysis/leadership.ts';
+import { entriesThat, holdersOf, isCommitted, namesOf } from './log-text.ts';
 import { pointText, tellingOfParts } from './point-text.ts';
 import type { Telling } from './telling.ts';
 
@@ -119,16 +126,25 @@ function lateEffect(run: TitledRun): string | undefined {
 
 /** An entry that is not committed may yet be overwritten, so it isn't said to wait. */
 function stuckWrites(run: TitledRun): string | undefined {
-  const stuck = allParts(run, 'stuckWrite');
-  const open = stuck.findLast(({ entries }) => entries.some((entry) => !isCommitted(run.end, entry)));
+  const stuck = run.occurrences.filter(({ news, entries }) => news.stuckWrite && entries.length > 0);
+  const lacksMajority = ({ server, entries }: Occurrence): boolean =>
+    entries.some(
+      (entry) =>
+        !isCommitted(run.end, entry) &&
+        !hasQuorum(majorityStatusAt(run.end, nodeOf(run.end, server), holdersOf(run.end, entry))),
+    );
+  const open = stuck.findLast(lacksMajority);
   if (open) return `S${open.server} can’t commit ${namesOf(open.entries)} without a majority`;
-  return stuck.length > 0 ? `${entriesThat(entriesOf(stuck), 'waits', 'wait')} for a majority` : undefined;
+  const committed = entriesOf(stuck).filter((entry) => isCommitted(run.end, entry));
+  return committed.length > 0 ? `${entriesThat(committed, 'waits', 'wait')} for a majority` : undefined;
 }
 
 /** A write or a read that the loss holds up says more. */
 function lostMajority(run: TitledRun): string | undefined {
-  const isHeldUp = run.occurrences.some(({ kind }) => kind === 'stuckWrite' || kind === 'waitingRead');
-  return isHeldUp || hasMajority(connectivityOf(run.end)) ? undefined : 'The cluster loses its majority';
+  const isHeldUp = run.occurrences.some(({ kind, news }) => news.stuckWrite || kind === 'waitingRead');
+  return isHeldUp || hasConnectedMajority(run.end) || hasConnectedQuorum(connectivityOf(run.end))
+    ? undefined
+    : 'The cluster loses its majority';
 }
 
 function catchUp(run: TitledRun): string | undefined {
@@ -193,7 +209,8 @@ function enduredFaults(run: TitledRun): string | undefined {
   const isChallenged =
     end.nodes.some(({ server }) => server.persistent.currentTerm > currentTerm) ||
     (!end.isClockManual && end.cutLinks.some((link) => link !== 0));
-  return isChallenged || lastingLeader(end) !== leader ? undefined : `S${leader} stays the leader despite ${cause}`;
+  const stays = !isChallenged && isConnectedToMajority(end, leader) && lastingLeader(end) === leader;
+  return stays ? `S${leader} stays the leader despite ${cause}` : undefined;
 }
 
 /** "S1 crashes" is an event, but "S1 is isolated" would pass for the final state. */

@@ -3,7 +3,7 @@
  * server's configuration, or of both C_old and C_new during joint consensus. The user can disable Raft
  * rules, which can change this, so the definition in effect is passed in as `rules`.
  */
-import { countQuorum, hasQuorum, type QuorumRules } from '#raft/core/quorum.ts';
+import { countQuorum, hasQuorum, QUORUM_RULES, type QuorumRules } from '#raft/core/quorum.ts';
 import type { Configuration, ServerId } from '#raft/core/types.ts';
 
 /** With one of these rules off, a candidate may win although too many voters have denied it their votes. */
@@ -14,6 +14,9 @@ export const FINAL_VOTE_RULES = [
   'countsLateVotes',
   'countsDuplicateVotes',
 ] as const;
+
+/** Whether a rule that is off lets servers decide with fewer or more voters than a majority. */
+export const resizesQuorum = ({ quorumSize }: QuorumRules): boolean => quorumSize !== QUORUM_RULES.quorumSize;
 
 export interface GroupCount {
   readonly agreedCount: number;

@@ -25,8 +25,8 @@ export interface Reachability {
   readonly responding: readonly ServerId[];
 }
 
-/** Whether any running server can exchange messages with a majority of its own configuration. */
-export const hasMajority = (network: Connectivity): boolean =>
+/** Whether any running server can exchange messages with a quorum of its own configuration. */
+export const hasConnectedQuorum = (network: Connectivity): boolean =>
   network.servers.some(
     ({ id, status }) => status === 'up' && network.isQuorum(id, reachabilityOf(network, id).responding),
   );

@@ -19,11 +19,17 @@ export interface SplitVote {
   readonly needed: number | null;
 }
 
-/**
- * Returns the split vote if the newest election that could have been won has one, and its count is complete: every
- * vote that will be cast has been counted. A server that is down may still restart and decide the election.
- */
+/** An election is a split vote only if a majority could have voted in it, and not once a repair has brought one back. */
 export function currentSplitVote(world: World): SplitVote | null {
+  const count = countWithoutWinner(world);
+  return count?.candidates.some(({ server }) => !nodeOf(world, server).lackedVoters) ? count : null;
+}
+
+/**
+ * Returns the count of the newest election whose rivals now reach a majority, if it is complete and none of them has
+ * won: every vote that will be cast has been counted. A server that is down may still restart and decide the election.
+ */
+export function countWithoutWinner(world: World): SplitVote | null {
   const running = world.nodes.filter(({ status }) => status === 'up');
   if (running.filter((node) => roleOf(node) === 'candidate').length < 2) return null;
   const reachesQuorum = (node: SimNode): boolean => {

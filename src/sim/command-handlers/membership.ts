@@ -5,7 +5,7 @@ import { plannedConfiguration } from '#raft/membership/changes.ts';
 import { newestLeader, type MemberStatus } from '../analysis/configuration.ts';
 import { connectivityOf } from '../analysis/connectivity.ts';
 import { findElectionDeadlock } from '../analysis/election-deadlock.ts';
-import { hasMajority } from '../analysis/reachability.ts';
+import { hasConnectedQuorum } from '../analysis/reachability.ts';
 import type { MEMBERSHIP_COMMANDS } from '../commands/membership.ts';
 import { MAX_SERVER_ID } from '../commands/params.ts';
 import type { CommandRejection } from '../commands/rejections.ts';
@@ -101,7 +101,7 @@ function rejectIfNoLeader(world: World, leader: ServerId): CommandRejection | nu
     const currentLeader = newestLeader(world);
     if (currentLeader !== null) return rejectIfNotRunning(world, currentLeader.id);
     if (findElectionDeadlock(world) !== null) return rejectCommand('electionDeadlock');
-    return rejectCommand(hasMajority(connectivityOf(world)) ? 'clusterHasNoLeader' : 'noMajority');
+    return rejectCommand(hasConnectedQuorum(connectivityOf(world)) ? 'clusterHasNoLeader' : 'noMajority');
   }
   const rejection = rejectIfNotRunning(world, leader);
   if (rejection !== null) return rejection;

@@ -3,6 +3,8 @@
  * applies. A rule report, in an event's `firedRules`, records that a rule of the protocol took effect or rejected
  * something.
  */
+import { configurationOf } from '#raft/core/configuration.ts';
+import { isMajority } from '#raft/core/quorum.ts';
 import type { RuleReport } from '#raft/core/reports.ts';
 import { step } from '#raft/index.ts';
 import { type Entry, lastConfigurationEntry } from '#raft/core/log.ts';
@@ -18,7 +20,7 @@ import type { DiskWrite, SimNode } from '../state/node.ts';
 import { leaseClock } from './server-clock.ts';
 import { voteRequestDelay, clearTimer, setTimer } from './timers.ts';
 import { CLIENT } from '../state/types.ts';
-import type { World } from '../state/world.ts';
+import { isCut, type World } from '../state/world.ts';
 
 /** Applying an entry can report client session rules. An event keeps those reports for at most this many entries. */
 const MAX_SESSION_REPORTS = 16;
@@ -28,7 +30,9 @@ export function stepServer(world: World, node: SimNode, input: Input): void {
     world.externalRaftStep === null
       ? step(node.server, input, world.options, leaseClock(world, node))
       : world.externalRaftStep(node, input, world);
+  const startsTerm = server.persistent.currentTerm > node.server.persistent.currentTerm;
   node.server = server;
+  if (startsTerm && server.volatile.role.name === 'candidate') node.lackedVoters = !canAskMajority(world, node);
   // If the log has a configuration entry, the quorum may change within this event, so check safety after each step.
   if (world.ghostState !== null && lastConfigurationEntry(server.persistent.log) !== null)
     checkServer(world, world.ghostState, node);
@@ -67,6 +71,13 @@ export function stepServer(world: World, node: SimNode, input: Input): void {
   if (node.stateMachine.lastApplied !== appliedBefore && needsSnapshot(world, node))
     compactServerLog(world, node, node.stateMachine);
 }
+
+/** A paused voter gets the request when it resumes. */
+const canAskMajority = (world: World, { id, server }: SimNode): boolean =>
+  isMajority(
+    configurationOf(server, world.options),
+    (voter) => world.nodes[voter - 1]?.status !== 'down' && !isCut(world, id, voter),
+  );
 
 function reportFiredRules({ currentEvent }: World, reports: readonly RuleReport[]): void {
   currentEvent.firedRules = joinLists(currentEvent.firedRules, reports);

@@ -1,6 +1,6 @@
 /** A step that is being played on a copy of the world, and the operations that all steps share. */
 import type { ServerId } from '#raft/core/types.ts';
-import type { VoteDenialReason } from '#raft/elections/reports.ts';
+import { isElectionWin, type VoteDenialReason } from '#raft/elections/reports.ts';
 import { withheldVoteReasonOf } from '../analysis/vote-denials.ts';
 import { executeCommand } from '../command-handlers/execution.ts';
 import { rejectIfNotRunning } from '../command-handlers/preconditions.ts';
@@ -22,6 +22,8 @@ export interface StepDraft {
   readonly followsRun: boolean;
   /** Why each server last denied a vote or a pre-vote in this step. */
   readonly denials: Map<ServerId, VoteDenialReason>;
+  /** The servers that have won an election in this step. */
+  readonly winners: Set<ServerId>;
 }
 
 /** Ends a step that is not possible. Its message is for the user. */
@@ -90,6 +92,7 @@ export function deliverAndPersist(draft: StepDraft, { id, to }: Envelope): void 
   for (const report of issue(draft, 'deliver', { message: id }).firedRules) {
     const reason = withheldVoteReasonOf(report);
     if (reason !== null) draft.denials.set(to, reason);
+    if (isElectionWin(report)) draft.winners.add(to);
   }
   finishDiskWrites(draft, to);
 }

@@ -30,6 +30,10 @@ export function elect(draft: StepDraft, args: StepArgs<'elect'>): void {
   if (draft.followsRun && newestLeader(draft.world)?.id === server) return;
   const voters = askVoters(draft, { ...args, attempts: MAX_ELECTION_ATTEMPTS }, 'mustWin');
   if (roleOf(draft, server).name !== 'leader') {
+    if (draft.winners.has(server))
+      throw new StepFailure(
+        `S${server} wins term ${termOf(draft, server)}, but steps down immediately, because it is not a voter.`,
+      );
     const otherReason = via.length > 0 ? 'these voters are not a majority' : 'it can’t reach a majority';
     const refusals = describeRefusals(draft, server, voters);
     throw new StepFailure(

@@ -64,7 +64,14 @@ function withChoicesMade(world: World, step: ParsedStep): ParsedStep {
 function openDraft(source: World, losesClientResponses: boolean): StepDraft {
   const world = forkWorld(source);
   const followsRun = decodeStep(lastStepOf(source)?.args.action ?? '').name === 'run';
-  const draft = { world, delayedIds: delayedIdsOf(source), losesClientResponses, followsRun, denials: new Map() };
+  const draft: StepDraft = {
+    world,
+    delayedIds: delayedIdsOf(source),
+    losesClientResponses,
+    followsRun,
+    denials: new Map(),
+    winners: new Set(),
+  };
   world.run = { ...world.run, commands: [] };
   world.nextCommandIndex = 0;
   world.lastStepIndex = -1;

@@ -10,7 +10,7 @@ import { pointText } from '#narration/turning-points/point-text.ts';
 import { unseatingsText } from '#narration/turning-points/step-down-text.ts';
 import { joinSentences } from '#narration/turning-points/telling.ts';
 import { connectivityOf, connectedLeaders } from '#sim/analysis/connectivity.ts';
-import { hasMajority } from '#sim/analysis/reachability.ts';
+import { hasConnectedQuorum } from '#sim/analysis/reachability.ts';
 import { MS } from '#sim/util/time.ts';
 import {
   reasonAmongOthers,
@@ -81,7 +81,7 @@ function draftOfOutcome(future: Future, { history: { end: start } }: TurningSour
       ? null
       : draftOfUnseatings(future);
   if (result) return draftOfResult(future, result);
-  const isOutage = ![start, end].some((world) => hasMajority(connectivityOf(world)));
+  const isOutage = ![start, end].some((world) => hasConnectedQuorum(connectivityOf(world)));
   const giveUp = topOf(['giveUp']);
   if (isOutage && giveUp) {
     const draft = draftOfResult(future, giveUp);

@@ -198,7 +198,8 @@ describe('a leader is not said to stay', () => {
 
   test.each([
     ['a server with a higher term is back', 'partition S2; run 1s; heal', 'partition S2; run 1s'],
-    ['it is being removed', 'remove S1', 'remove S2'],
+    ['it is being removed', 'remove S1', 'crash S2; remove S2'],
+    ['a server that is being removed will time out', 'remove S2', 'crash S2; remove S2'],
   ])('if %s', (_, steps, nearMiss) => {
     expect(textOf(story(`servers: 3; elect S1; replicate; ${steps}`))).not.toContain('stays');
     expect(textOf(story(`servers: 3; elect S1; replicate; ${nearMiss}`))).toContain('S1 stays the leader');

@@ -2,6 +2,7 @@
 import type { EntryPattern } from '#formats/focus.ts';
 import { commandOf } from '#history/turning-points/fold.ts';
 import { serversOf } from '#history/turning-points/types.ts';
+import { serversWithLowerCommitIndex } from '#narration/turning-points/fault-text.ts';
 import { activeConfigurationIndex } from '#raft/core/configuration.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import { currentConfiguration, memberStatusIn, newestLeader } from '#sim/analysis/configuration.ts';
@@ -35,16 +36,21 @@ export function faultPicture(pictured: Pictured): SlidePicture {
   }
 }
 
-function restartPicture({ point, own }: Pictured): SlidePicture {
+function restartPicture({ point, own, telling }: Pictured): SlidePicture {
   const { server, news } = point.main;
   const { term = null, vote = null, entries = null } = news.lost ?? {};
   const losses = [
     term !== null && `Forgets term ${term}`,
     vote !== null && `Forgets its vote for ${vote === server ? 'itself' : `S${vote}`}`,
   ].filter((text) => text !== false);
+  const hasLostCommitIndex = telling !== undefined && serversWithLowerCommitIndex(telling).length > 0;
+  const fields = [
+    ...(vote === null ? [] : ['votedFor' as const]),
+    ...(hasLostCommitIndex ? ['commitIndex' as const] : []),
+  ];
   return (entries ? logsPicture : ringPicture)({
     labels: losses.length > 0 ? losses.map((text) => ({ server, text })) : labelsFor(serversOf(own), 'Restarts'),
-    ...(vote !== null && { fields: ['votedFor'] }),
+    ...(fields.length > 0 && { fields }),
   });
 }
 
@@ -55,7 +61,7 @@ function membershipPicture(world: World, removed?: ServerId): SlidePicture {
     removed !== undefined && (entries.length > 0 || memberStatusIn(currentConfiguration(world), removed) !== 'none');
   return (entries.length > 0 ? logsPicture : ringPicture)({
     entries,
-    labels: labelsFor(isLeaving ? [removed] : [], 'Being removed'),
+    labels: labelsFor(removed === undefined ? [] : [removed], isLeaving ? 'Being removed' : 'Was removed'),
   });
 }
 

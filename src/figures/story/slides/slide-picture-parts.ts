@@ -107,10 +107,13 @@ export const stepDownLabels = ({ point, world }: Pictured): readonly ServerLabel
 export function deletionLabels({ point }: Pictured): readonly ServerLabel[] {
   const deletions = partsOf(point, 'deletion');
   return serversOf(deletions).map((server) => {
-    const entries = entriesOf(deletions.filter((deletion) => deletion.server === server));
+    const own = deletions.filter((deletion) => deletion.server === server);
+    const entries = entriesOf(own);
     const [first, last] = [entries[0]!, entries.at(-1)!];
     const name =
-      first === last && first.kind === 'command' ? commandName(first.text) : shortEntryRange(first.index, last.index);
+      first === last && first.kind === 'command' && !own[0]!.news.deleted?.lookalike
+        ? commandName(first.text)
+        : shortEntryRange(first.index, last.index);
     return { server, text: `Deletes ${name}` };
   });
 }

@@ -5,7 +5,9 @@ import { unseatingsIn } from '#history/turning-points/routine.ts';
 import { entriesOf, partsOf, serversOf, type TurningKind } from '#history/turning-points/types.ts';
 import { abandonedWritesIn } from '#narration/turning-points/follow-up-text.ts';
 import type { State, Telling } from '#narration/turning-points/telling.ts';
+import { isVoterIn } from '#raft/core/configuration.ts';
 import { lastIndex } from '#raft/core/log.ts';
+import { currentConfiguration } from '#sim/analysis/configuration.ts';
 import type { SimOperation } from '#sim/state/operation.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import { nodeOf } from '#sim/state/world.ts';
@@ -120,7 +122,18 @@ export function isElecting({ world }: State): boolean {
   return roles.includes('candidate') && !roles.includes('leader');
 }
 
-export const pictureOfState = (state: State, pending: readonly SimOperation[] = []): SlidePicture => ({
-  focus: { views: ['cluster', isElecting(state) ? 'votes' : 'logs'], ...(pending.length > 0 && clientsOf(pending)) },
-  mainView: 'cluster',
-});
+export function pictureOfState(state: State, pending: readonly SimOperation[] = []): SlidePicture {
+  const configuration = currentConfiguration(state.world());
+  // The ring says only that such a server is down.
+  const outsiders = state
+    .world()
+    .nodes.flatMap(({ id, status }) => (status !== 'up' && !isVoterIn(configuration, id) ? id : []));
+  return {
+    focus: {
+      views: ['cluster', isElecting(state) ? 'votes' : 'logs'],
+      ...(pending.length > 0 && clientsOf(pending)),
+      ...(outsiders.length > 0 && { labels: labelsFor(outsiders, 'Not a voter') }),
+    },
+    mainView: 'cluster',
+  };
+}

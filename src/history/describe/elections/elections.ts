@@ -2,6 +2,7 @@
  * Describes the events of a leader election (§5.2, §5.4.1) as outcomes: what the candidate or a voter did. It reads the
  * reports that Raft's rules made in the event, whose `facts` are the numbers behind each decision.
  */
+import { isElectionWin } from '#raft/elections/reports.ts';
 import {
   ELECTION_RESTRICTION_RULE,
   ELECTION_RETRY_RULE,
@@ -117,8 +118,9 @@ export function termAndRoleOutcomes(event: SimEvent, before: Server, after: Serv
   if (term === before.persistent.currentTerm && reportOf(event, 'PS-2') !== undefined)
     outcomes.push({ what: 'forgetsVote', candidate: before.persistent.votedFor, term });
   const { role } = after.volatile;
-  if (role.name === 'leader' && previousRole !== 'leader') {
-    const winReport = firedRules.find(({ rule, verdict }) => rule === MAJORITY_VOTE_RULE && verdict === 'tookEffect');
+  // With a rule off, a winner can step down within the same event.
+  const winReport = firedRules.find(isElectionWin);
+  if (previousRole !== 'leader' && (role.name === 'leader' || winReport)) {
     const { voterCount: groupSize, group } = quorumGroupOf(event, winReport?.facts ?? {});
     // `group` is set only during joint consensus, where the winner has majorities in both C_old and C_new.
     const jointField = group === undefined ? {} : { isJointConsensus: true as const };

@@ -1,4 +1,5 @@
 /** Looks up events by id, or searches backward by their marks, which are `EventMark` bit flags for kinds of event. */
+import { isElectionWin } from '#raft/elections/reports.ts';
 import { allLeaders, allTerms, findCreatedEntry } from '#sim/state/ghost.ts';
 import { findLastEvent } from '../../queries/event-search.ts';
 import type { History } from '../../record/history.ts';
@@ -110,8 +111,12 @@ export function lastLogIndexBefore(history: History, server: ServerId, before: E
 export const logMatchesAt = (log: Log, index: Index, term: Term): boolean =>
   index < log.base.index || termAt(log, index) === term;
 
-export function becameLeader({ before, after }: SimEvent): boolean {
-  return after?.volatile.role.name === 'leader' && before?.volatile.role.name !== 'leader';
+/** With a rule off, a winner can step down within the same event. */
+export function becameLeader({ before, after, firedRules }: SimEvent): boolean {
+  return (
+    before?.volatile.role.name !== 'leader' &&
+    (after?.volatile.role.name === 'leader' || firedRules.some(isElectionWin))
+  );
 }
 
 export const termAfter = ({ after }: SimEvent): Term => after?.persistent.currentTerm ?? 0;

@@ -2,7 +2,7 @@
 import { allVotersIn, configurationOf } from '#raft/core/configuration.ts';
 import type { Server, ServerId } from '#raft/core/types.ts';
 import { currentConfiguration } from '#sim/analysis/configuration.ts';
-import { isConnectedToQuorum, connectedLeaders } from '#sim/analysis/connectivity.ts';
+import { isConnectedToQuorum, connectedLeaders, isConnectedToMajority } from '#sim/analysis/connectivity.ts';
 import { EventMark } from '#sim/state/types.ts';
 import { isCut, nodeOf, type World } from '#sim/state/world.ts';
 import { defeatAsOf } from '../../news/defeats.ts';
@@ -20,7 +20,7 @@ export function whyUnheard(world: World, leader: ServerId, id: ServerId): Challe
   const { learners, ...current } = currentConfiguration(world);
   const isMember = [...current.voters, ...current.outgoing, ...learners].includes(id);
   if (!isMember && !isVoterFor(nodeOf(world, leader).server) && isVoterFor(nodeOf(world, id).server)) return 'removal';
-  const areConnected = [leader, id].every((each) => isConnectedToQuorum(world, each));
+  const areConnected = [leader, id].every((each) => isConnectedToMajority(world, each));
   return areConnected && isCut(world, leader, id) ? 'cutLink' : null;
 }
 

@@ -31,7 +31,9 @@ function isUsersChoice({ command, envelope }: SimEvent, world: World): boolean {
       command!.name === 'drop' &&
       envelope?.body.type === 'ClientResponse'
     );
-  return (name === 'delay' ? 'hold' : name) === command!.name;
+  // After the chosen message, a step delivers the clients' messages, and discards those that can't arrive.
+  const earlier = world.run.commands.slice(world.lastStepIndex, world.nextCommandIndex - 1);
+  return (name === 'delay' ? 'hold' : name) === command!.name && earlier.every((each) => each.name !== command!.name);
 }
 
 function isNotable({ marks, envelope, lossReason }: SimEvent, { repair }: EventNews): boolean {

@@ -19,7 +19,6 @@ const eventsOf = ({ moment }: Pick<Occurrence, 'moment'>): number => moment.even
 
 export function followUpsWorthTelling(occurrences: readonly Occurrence[]): readonly Occurrence[] {
   const others = occurrences.filter(({ kind }) => kind !== 'message' && kind !== 'fault');
-  const toldEvents = new Set(others.map(eventsOf));
   const endingSteps = new Map(
     others.flatMap(({ kind, operation, step }) =>
       kind === 'read' || kind === 'giveUp' ? [[operation!.id, step]] : [],
@@ -30,6 +29,9 @@ export function followUpsWorthTelling(occurrences: readonly Occurrence[]): reado
   );
   const stepDownSteps = new Set(others.flatMap(({ kind, step }) => (kind === 'stepDown' ? step : [])));
   const splitTerms = new Set(others.flatMap(({ kind, term }) => (kind === 'split' ? term : [])));
+  const toldEvents = new Set(
+    others.filter(({ kind, term }) => kind !== 'candidacy' || splitTerms.has(term)).map(eventsOf),
+  );
   const waitingReads = new Set<number>();
   const last = occurrences.findLast(({ kind }) => kind !== 'message');
   return occurrences.filter((each) => {

@@ -29,73 +29,23 @@ import { lastIndex, lastTerm } from '#raft/core/log.ts';
 import { isMajority } from '#raft/core/quorum.ts';
 import { runWith } from '#sim/testing/fixtures.ts';
 import { type CommandCall, entryText, EventMark, type SimEvent } from '#sim/index.ts';
-import { capitalize } from '#sim/util/english.ts';
 import { MS } from '#sim/util/time.ts';
-import { isTrueSentence, SLIDE_PATTERNS } from '#ui/testing/answer-oracle.ts';
-import { campaigns, isTrueHeading, roleOf, stepsDown, termOf, wins } from '#ui/testing/heading-oracle.ts';
+import { SLIDE_PATTERNS } from '#ui/testing/answer-oracle.ts';
+import { campaigns, roleOf, stepsDown, termOf, wins } from '#ui/testing/heading-oracle.ts';
 import { outcomeDuties } from '#ui/testing/outcome-duties.ts';
 import { shortLiveRun, shortStepRun } from '#ui/testing/short-runs.ts';
-import { deletedEntries, type SlideEvidence, writesIn } from '#ui/testing/slide-oracle.ts';
-import { isTrueTitle, TITLE_PATTERNS } from '#ui/testing/title-oracle.ts';
+import { deletedEntries, gainedEntries, writesIn } from '#ui/testing/slide-oracle.ts';
+import { TITLE_PATTERNS } from '#ui/testing/title-oracle.ts';
 import { faultyRun, LIVE_RUNS, replay, type Subject, subjectOf } from '#ui/testing/told-runs.ts';
 import { openHistoryAt } from '#workers/simulation/session/stop-conditions.ts';
 import { slideSourceOf } from '#workers/simulation/story-text/automatic-slides.ts';
+import { falseContinuationSentences, falseSentences, isTrueTitleOf } from './testing/judged-slides.ts';
 
 const historyOf = ({ run, end }: Subject): History =>
   openHistoryAt(run, { at: end.now, events: end.events }, () => false, {});
 const seenSentences = new Set<string>();
 const seenTitles = new Set<string>();
 const seenDuties = new Set<string>();
-
-function falseSentences(history: History, slides: readonly TurningSlide[], allEvents: readonly SimEvent[]): string[] {
-  const worldAfter = (count: number) => worldAt(history, afterEvents(count));
-  return slides.flatMap(({ moment, ...slide }, i) => {
-    const [headline = '', note = ''] = [slide.headline, slide.note].map((text) =>
-      text.replace(/[Cc]lient (?=C\d)/, ''),
-    );
-    const [own = '', bridge] = note.slice(0, -1).split(/\.? ?\bLater, /);
-    // A turning point can begin in the step at whose end the previous slide stands.
-    const start =
-      allEvents.findLast((e) => e.id < (slides[i - 1]?.moment.events ?? 0) && e.command?.name === 'step')?.id ??
-      slides[i - 1]?.moment.events ??
-      0;
-    const evidence: SlideEvidence = {
-      headline,
-      allEvents,
-      worldAfter,
-      world: worldAt(history, moment),
-      events: allEvents.slice(start, moment.events),
-    };
-    // These reasons are judged together with their headings.
-    if (
-      /^Split vote|^S\d+ accepts/.test(headline) &&
-      !isTrueHeading(`${headline}. ${own.split('. ').slice(0, 2).join('. ')}.`, evidence)
-    )
-      return [`${headline} | ${note}`];
-    const sentences = [...(headline.startsWith('Split vote') ? [] : [headline]), ...own.split('. ')].map((sentence) =>
-      sentence.replace(/^Then (.)/, (_, first: string) => first.toUpperCase()).replace(/^In fact, /, ''),
-    );
-    const clauses =
-      bridge
-        ?.replace(', among other events', '')
-        .split(bridge.includes(';') ? /; (?:and )?/ : /, and |(?<!S\d), (?!up to)|, (?=the |an )/) ?? [];
-    const later = allEvents.slice(start, slides[i + 1]?.moment.events);
-    const isTrueLater = (clause: string): boolean =>
-      [later.at(-1)!, ...later.filter(({ marks }) => marks & (EventMark.userAction | EventMark.client))].some(
-        ({ id }) =>
-          isTrueSentence(/^the [ln]/.test(clause) ? capitalize(clause) : clause, {
-            ...evidence,
-            events: allEvents.slice(start, id + 1),
-            world: worldAfter(id + 1),
-          }),
-      );
-    for (const sentence of [...sentences, ...clauses]) seenSentences.add(sentence);
-    return [
-      ...sentences.filter((sentence) => !isTrueSentence(sentence, evidence)),
-      ...clauses.filter((clause) => !isTrueLater(clause)),
-    ].map((sentence) => `“${sentence}” in ${headline} | ${note}`);
-  });
-}
 
 /** Returns the candidates to which so many voters denied their votes, only for their logs, that no majority was left. */
 function outdatedCandidates(events: readonly SimEvent[]): readonly number[] {
@@ -146,13 +96,26 @@ function omissions(
           ) || says(`also split in (\\d+ terms|[^.]*\\b${term}\\b)`),
         ] as const,
     ),
-    ...events
-      .flatMap(deletedEntries)
-      .flatMap((entry) => writesIn(entryText(entry)))
-      .map(
-        (name) =>
-          ['deletion', name, says(`(delete|lose|remove)[^.]*(${name.replace('+', '\\+')}\\b|later writes)`)] as const,
-      ),
+    ...events.flatMap((event) => {
+      const deleted = deletedEntries(event);
+      // A command can't name an entry if the same command takes its place.
+      const lookalike = deleted.find((entry) =>
+        gainedEntries(event).some(
+          (other) =>
+            other.index === entry.index &&
+            writesIn(entryText(other)).length > 0 &&
+            entryText(other) === entryText(entry),
+        ),
+      );
+      if (lookalike)
+        return [['deletion', entryText(lookalike), says(`deletes? entr[^.]*\\b${deleted[0]!.index}\\b`)] as const];
+      return deleted
+        .flatMap((entry) => writesIn(entryText(entry)))
+        .map(
+          (name) =>
+            ['deletion', name, says(`(delete|lose|remove)[^.]*(${name.replace('+', '\\+')}\\b|later writes)`)] as const,
+        );
+    }),
     ...(history.end.hasLostSafetyGuarantees ? [] : outdatedCandidates(events)).map(
       (id) => ['defeat', id, says(`because S${id}’s log is less up-to-date`)] as const,
     ),
@@ -185,11 +148,8 @@ function check(history: History, name: string): void {
     expect(`${title} ${headline} ${note}`, name).not.toMatch(/undefined|NaN|null|S0\b|\[object| {2}|\.\./);
     expect(headline.length).toBeLessThanOrEqual(STORY_LIMITS.headline);
   }
-  expect.soft(falseSentences(history, slides, replayed.events), name).toEqual([]);
-  const { events } = replayed;
-  const worldAfter = (count: number) => worldAt(history, afterEvents(count));
-  const isTrue = isTrueTitle(title, { headline: title, events, allEvents: events, world: history.end, worldAfter });
-  expect.soft(isTrue, `the title “${title}” of ${name}`).toBe(true);
+  expect.soft(falseSentences(history, slides, replayed.events, seenSentences, history.end), name).toEqual([]);
+  expect.soft(isTrueTitleOf(history, title, replayed.events), `the title “${title}” of ${name}`).toBe(true);
   seenTitles.add(title);
   const points = findTurningPoints(history);
   if (points.length <= MAX_TOLD_POINTS) expect.soft(omissions(history, slides, replayed), name).toEqual([]);
@@ -257,13 +217,9 @@ test('“If the run continues” is what happens if the recording goes on', () =
     expect(slide.moment.events).toBeGreaterThanOrEqual(recorded.events);
     expect(slide.note).not.toMatch(/forever|undefined|NaN/);
     if (outcome.startsWith('no ')) expect.soft(later.some(wins), `seed ${seed}`).toBe(false);
-    // The other sentences may be about later events, and the slides' own test covers their words.
-    const [reason = ''] = slide.note.replace(/^First, .*?\. Then .*?\. /, '').split(/ (?:Later|Meanwhile), /);
-    const judged = [
-      { ...slide, moment: recorded, headline: '', note: '' },
-      { ...slide, headline: outcome.replace(/^(the|leaders) /, capitalize), note: reason },
-    ];
-    expect.soft(falseSentences(history, judged, events), `seed ${seed}`).toEqual([]);
+    expect
+      .soft(falseContinuationSentences(history, recorded, slide, events, seenSentences), `seed ${seed}`)
+      .toEqual([]);
   }
   expect([...headlines]).toEqual(
     expect.arrayContaining([

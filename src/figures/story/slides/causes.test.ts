@@ -1,0 +1,185 @@
+/** A slide gives only a cause that the run proves. Each false one is next to a run in which it is true. */
+import { describe, expect, test } from 'vitest';
+import { viewOf } from '#workers/simulation/story-text/cluster-view.ts';
+import { crash, tellLive, tellStory, type Told, write } from '../../testing/told-slides.ts';
+
+const story = (text: string): Told => tellStory(...text.split('; '));
+const textOf = ({ title, texts }: Told): string => [title, ...texts].join('\n');
+
+describe('a leader’s restart', () => {
+  const CRASHES = 'elect S1; replicate; crash S2; crash S3; crash S1';
+
+  test('is the cause of a timeout only for a server that was still waiting for it', () => {
+    expect(story(`${CRASHES}; restart S1; elect S4`).texts.at(-1)).toContain('S4 timed out, because S1 came back');
+    for (const options of ['', 'options: preVote; '])
+      expect(textOf(story(`${options}${CRASHES}; timeout S4; restart S1; elect S4`))).not.toContain('came back as');
+    expect(textOf(story('elect S1; replicate; cut from S1 to S4; crash S1; restart S1; elect S4'))).not.toContain(
+      'because S1',
+    );
+  });
+
+  test('brings back the majority that the winner had lacked', () =>
+    expect(story(`${CRASHES}; ask S5 to vote for S4; restart S1; elect S5`).texts.at(-1)).toMatch(
+      /^S5 wins the election \| S5 could reach a majority again when it asked for votes\./,
+    ));
+});
+
+describe('rivals in one term', () => {
+  const RIVALS = 'timeout S1; timeout S2; deliver S1 -> S3; deliver S3 -> S1; deliver S2 -> S4; deliver S4 -> S2';
+
+  test.each([
+    ['a restart', 'crash S3; crash S4; crash S5; timeout S1; timeout S2; restart S3', 'S3 restarts'],
+    ['a heal', `servers: 4; partition S1 and S3 from the rest; ${RIVALS}; heal`, 'The network heals'],
+  ])('are no split vote if a majority is back only after %s', (_, steps, repair) => {
+    const told = story(steps);
+    expect(viewOf(told.history).splitVote).toBeNull();
+    expect(told.headings).toContain(repair);
+    const continued = story(`${steps}; elect S2`);
+    expect(textOf(continued)).not.toMatch(/split/i);
+    expect(continued.texts.at(-1)).toContain('S2 timed out again, and this time it could reach a majority.');
+  });
+
+  test('are a split vote if one of them could ask a majority', () =>
+    expect(story('servers: 3; crash S3; isolate S1; timeout S1; heal; timeout S2; deliver S2 -> S1').title).toBe(
+      'Split vote between S1 and S2',
+    ));
+});
+
+describe('with a rule off that changes the quorum', () => {
+  test('half of the servers are not called a majority', () => {
+    const steps = 'elect S1; replicate; partition S1 and S2 from the rest; elect S3; read x at S1';
+    const { texts } = story(`servers: 4; rule off: halfIsEnough; ${steps}`);
+    expect(texts[1]).toMatch(/cluster\. No server can exchange messages with a majority\.$/);
+    expect(texts[2]).toContain('S3 timed out after the leader S1 lost contact with a majority.');
+    expect(texts[3]).toContain('A quorum has confirmed S1’s leadership');
+    expect(story(`rule off: halfIsEnough; ${steps.replace('S1 and S2', 'S3 and S4')}`).texts[1]).toContain(
+      'The leader S1 still has a majority.',
+    );
+  });
+
+  test('more than half are not said to be no majority', () =>
+    expect(textOf(tellLive([crash(1), 900], {}, { disabledRules: ['needsEveryone'] }))).not.toMatch(
+      /(can’t|No|loses)[^.|]* majority/,
+    ));
+});
+
+describe('a write that is not committed', () => {
+  test('is blamed on the majority only while it lacks one', () => {
+    const steps = 'options: no noop; elect S1; partition S1 and S2 from the rest; write x=1; replicate; heal; elect S2';
+    expect(story(steps).title).toBe('S1 can’t commit x=1 without a majority');
+    expect(story(`${steps}; replicate`).title).toBe('S2 takes over from S1');
+  });
+
+  test('doesn’t count the copy of a leader that is leaving', () => {
+    const textAfter = (steps: string) => story(`servers: 3; elect S1; replicate; isolate S1; ${steps}`).texts.at(-1);
+    expect(textAfter('remove S1; write z=4 at S1')).toContain(
+      'No voter in the new configuration can store the entry. S1’s own copy doesn’t count',
+    );
+    expect(textAfter('write z=4 at S1')).toMatch(/Only 1 of 3 voters can store the entry, and a majority is 2\.$/);
+  });
+
+  test('is told in the same way with a rule off, unless that rule may let it be committed', () => {
+    const textWithout = (rule: string) =>
+      story(`rule off: ${rule}; elect S1; replicate; isolate S1; elect S3; write z=4 at S1`).texts.at(-1);
+    expect(textWithout('commitsByCount')).toMatch(/^S1 accepts z=4 but can’t commit it \| S1 is a stale leader\./);
+    expect(textWithout('halfIsEnough')).toMatch(/^S1 appends z=4 /);
+  });
+
+  test('is not said to be rejected by servers that are down', () =>
+    expect(tellLive([...[1, 2, 3, 4, 5].map(crash), write('1'), 30_000]).texts.at(-1)).toContain(
+      'No server accepted the command, so it had no effect.',
+    ));
+});
+
+test('a leader is not said to stay while a voter that can unseat it gets no heartbeats', () => {
+  const cut = (from: number, to: number, preVote = false) =>
+    textOf(tellLive([['cutOneWay', { from, to }], 5], {}, { preVote }));
+  expect(cut(1, 2)).not.toContain('stays');
+  expect(cut(2, 1)).toContain('S1 stays the leader of term 1.');
+  expect(cut(1, 2, true)).toContain('S1 stays the leader of term 1.');
+  expect(textOf(story('elect S1; replicate; cut from S1 to S2'))).not.toContain('stays');
+});
+
+describe('a vote that is denied for the candidate’s log', () => {
+  test('is named by a win', () => {
+    const winAfter = (steps: string) => story(`servers: 3; elect S3; replicate; ${steps}; elect S1`).texts.at(-1);
+    expect(winAfter('write z=1')).toContain(
+      'with the vote of S2. S3 denied its vote, because S1’s log is less up-to-date.',
+    );
+    expect(winAfter('write z=1; replicate')).not.toContain('denied');
+  });
+
+  test('doesn’t call an equal log out of date', () => {
+    const told = story(
+      'rule off: wantsLongerLog; timeout S2; timeout S3; ask S4 and S5 to vote for S1; deliver S2 -> S1',
+    );
+    expect(textOf(told)).not.toMatch(/less up-to-date|out-of-date/);
+  });
+});
+
+describe('a removal', () => {
+  const REMOVAL = 'servers: 3; elect S1; replicate';
+
+  test('is not committed while the new configuration has no majority', () => {
+    const { slides } = story(`${REMOVAL}; crash S2; crash S3; remove S3; run`);
+    expect(slides.at(-1)!.note).toContain('is not committed, because {S1, S2} needs S2 for a majority.');
+    expect(slides.at(-1)!.focus.labels).toEqual([{ server: 3, text: 'Not a voter' }]);
+    expect(story(`${REMOVAL}; remove S3`).texts.at(-1)).toContain('The membership change is not committed yet.');
+    expect(textOf(story(`${REMOVAL}; remove S3; replicate`))).not.toContain('not committed');
+  });
+
+  test('is committed immediately if the leader is the only voter left', () =>
+    expect(story('servers: 2; elect S1; replicate; crash S2; remove S2').slides.at(-1)).toMatchObject({
+      note: expect.stringMatching(/^The change is committed: .* S1 is its only voter\./),
+      focus: { labels: [{ server: 2, text: 'Was removed' }] },
+    }));
+
+  test('that makes a winner step down has the win too', () => {
+    const steps = `rule off: stepsDownEarly; ${REMOVAL}; remove S1; ask everyone to vote for S1`;
+    expect(story(steps).texts.at(-1)).toMatch(/^S1 wins term 2 and steps down immediately \| This is too early/);
+  });
+});
+
+test('a restart says that commitIndex is lost, unless the server catches up or had applied no write', () => {
+  const restartIn = (steps: string) =>
+    story(`servers: 3; elect S1; ${steps}`).slides.find(({ headline }) => headline === 'S3 restarts')!;
+  const steps = 'write x=7; replicate; replicate; crash S3; restart S3';
+  expect(restartIn(steps)).toMatchObject({
+    note: expect.stringContaining('S3 has lost its commitIndex'),
+    focus: { fields: ['commitIndex'] },
+  });
+  for (const other of [`${steps}; replicate`, steps.replace('write x=7; ', '')]) {
+    expect(restartIn(other).note).not.toContain('commitIndex');
+    expect(restartIn(other).focus.fields).toBeUndefined();
+  }
+});
+
+test('a delivery is told by what it did, and not by the messages that a crashed server misses', () => {
+  const round = 'deliver S2 -> S3; deliver S3 -> S2';
+  const { texts } = story(`servers: 3; options: preVote; elect S1; crash S1; timeout S2; ${round}; ${round}`);
+  expect(texts.slice(3)).toEqual([
+    'S2 starts an election | It has enough pre-votes, so it asks for votes in term 2.',
+    'S2 wins the election | S2 became a candidate after the leader S1 crashed. S2 leads term 2 with the vote of S3.',
+  ]);
+});
+
+test('a corrected slide keeps the moment by which the links and plans of 1.6 name it', () => {
+  const eventsOf = (text: string) => story(text).slides.map(({ moment }) => moment.events);
+  const round = 'deliver S2 -> S3; deliver S3 -> S2';
+  expect(eventsOf(`servers: 3; options: preVote; elect S1; crash S1; timeout S2; ${round}; ${round}`)).toEqual([
+    13, 17, 20, 25, 30,
+  ]);
+  expect(eventsOf('crash S3; crash S4; crash S5; timeout S1; timeout S2; restart S3; elect S2')).toEqual([
+    11, 21, 23, 36,
+  ]);
+});
+
+test('a deleted entry is named by its index and terms if the same command takes its place', () => {
+  const logs = 'start S1 with log 1 1; start S2 with log 1 2; start S3 with log 1 2';
+  const { title, slides } = story(`servers: 3; options: no noop; ${logs}; elect S2; write; replicate`);
+  expect(title).toBe('S1 deletes entry 2');
+  expect(slides.at(-1)).toMatchObject({
+    note: 'Entry 2 was from term 1, and conflicts with leader S2’s, which is from term 2.',
+    focus: { labels: [{ server: 1, text: 'Deletes entry 2' }] },
+  });
+});

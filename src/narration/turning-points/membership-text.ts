@@ -1,0 +1,36 @@
+/** Words the outcome of a membership change. */
+import { entriesOf, partsOf } from '#history/turning-points/types.ts';
+import { configurationOf, isVoterIn } from '#raft/core/configuration.ts';
+import { lastConfigurationEntry } from '#raft/core/log.ts';
+import { isCommitted } from '#sim/analysis/commitment.ts';
+import { newestLeader } from '#sim/analysis/configuration.ts';
+import { connectivityOf, majorityStatusAt } from '#sim/analysis/connectivity.ts';
+import { reachabilityOf } from '#sim/analysis/reachability.ts';
+import { nodeOf, type World } from '#sim/state/world.ts';
+import { serverNames, serverSet } from '#sim/util/english.ts';
+import type { Telling } from './telling.ts';
+
+/** For an operator's request. Returns '' unless the leader needed no other server for it. */
+export function instantChangeText({ point, world }: Telling): string {
+  const commits = partsOf(point, 'commit');
+  if (!entriesOf(commits).some(({ kind }) => kind === 'configuration')) return '';
+  const { id, server } = nodeOf(world(), commits[0]!.server);
+  const configuration = configurationOf(server, world().options);
+  return configuration.voters.length === 1 && isVoterIn(configuration, id)
+    ? `The change is committed: the new configuration applies immediately, and S${id} is its only voter.`
+    : '';
+}
+
+/** Returns '' if the leader has no uncommitted configuration entry. */
+export function openChangeSentence(world: World): string {
+  const leader = newestLeader(world);
+  const entry = leader && lastConfigurationEntry(leader.server.persistent.log);
+  if (!entry || isCommitted(world, entry)) return '';
+  const { responding } = reachabilityOf(connectivityOf(world), leader.id);
+  const { agreedCount, needed, group } = majorityStatusAt(world, leader, responding);
+  if (agreedCount >= needed) return 'The membership change is not committed yet.';
+  const voters = configurationOf(leader.server, world.options)[group === 'old' ? 'outgoing' : 'voters'];
+  const missing = voters.filter((id) => !responding.includes(id));
+  const count = needed - agreedCount < missing.length ? `${needed - agreedCount} of ` : '';
+  return `The membership change is not committed, because ${serverSet(voters)} needs ${count}${serverNames(missing)} for a majority.`;
+}

@@ -1,0 +1,91 @@
+/** Plays a run's slides to the oracle, sentence by sentence. */
+import type { TurningSlide } from '#figures/story/slides/turning-slides.ts';
+import { type History, type Moment, worldAt } from '#history/index.ts';
+import { afterEvents } from '#history/record/moment.ts';
+import { EventMark, type SimEvent, type World } from '#sim/index.ts';
+import { capitalize } from '#sim/util/english.ts';
+import { isTrueHeading } from '#ui/testing/heading-oracle.ts';
+import { type CauseEvidence, holds, holdsAsTitle } from './cause-oracle.ts';
+
+/** Adds each sentence that it judges to `seen`. `end` is the world that the last slide may speak of. */
+export function falseSentences(
+  history: History,
+  slides: readonly TurningSlide[],
+  allEvents: readonly SimEvent[],
+  seen: Set<string>,
+  end?: World,
+): string[] {
+  const worldAfter = (count: number) => worldAt(history, afterEvents(count));
+  return slides.flatMap(({ moment, ...slide }, i) => {
+    const [headline = '', note = ''] = [slide.headline, slide.note].map((text) =>
+      text.replace(/[Cc]lient (?=C\d)/, ''),
+    );
+    const [own = '', bridge] = note.slice(0, -1).split(/\.? ?\bLater, /);
+    // A turning point can begin in the step at whose end the previous slide stands.
+    const start =
+      allEvents.findLast((e) => e.id < (slides[i - 1]?.moment.events ?? 0) && e.command?.name === 'step')?.id ??
+      slides[i - 1]?.moment.events ??
+      0;
+    const world = worldAt(history, moment);
+    const evidence: CauseEvidence = {
+      headline,
+      allEvents,
+      worldAfter,
+      world,
+      latest: (i === slides.length - 1 && end) || world,
+      events: allEvents.slice(start, moment.events),
+    };
+    // These reasons are judged together with their headings.
+    if (
+      /^Split vote|^S\d+ accepts/.test(headline) &&
+      !isTrueHeading(`${headline}. ${own.split('. ').slice(0, 2).join('. ')}.`, evidence)
+    )
+      return [`${headline} | ${note}`];
+    const sentences = [headline, ...own.split('. ')].map((sentence) =>
+      sentence.replace(/^Then (.)/, (_, first: string) => first.toUpperCase()).replace(/^In fact, /, ''),
+    );
+    const clauses =
+      bridge
+        ?.replace(', among other events', '')
+        .split(bridge.includes(';') ? /; (?:and )?/ : /, and |(?<!S\d), (?!up to)|, (?=the |an )/) ?? [];
+    const later = allEvents.slice(start, slides[i + 1]?.moment.events);
+    const isTrueLater = (clause: string): boolean =>
+      [later.at(-1)!, ...later.filter(({ marks }) => marks & (EventMark.userAction | EventMark.client))].some(
+        ({ id }) =>
+          holds(/^the [ln]/.test(clause) ? capitalize(clause) : clause, {
+            ...evidence,
+            events: allEvents.slice(start, id + 1),
+            world: worldAfter(id + 1),
+          }),
+      );
+    for (const sentence of [...sentences, ...clauses]) seen.add(sentence);
+    return [
+      ...sentences.filter((sentence) => !holds(sentence, evidence)),
+      ...clauses.filter((clause) => !isTrueLater(clause)),
+    ].map((sentence) => `“${sentence}” in ${headline} | ${note}`);
+  });
+}
+
+/** `history` goes on beyond the recording, which ends at `recorded`. */
+export function falseContinuationSentences(
+  history: History,
+  recorded: Moment,
+  slide: TurningSlide,
+  allEvents: readonly SimEvent[],
+  seen: Set<string>,
+): string[] {
+  const outcome = slide.headline.replace('If the run continues, ', '');
+  // The other sentences may be about later events, and the slides' own test covers their words.
+  const [reason = ''] = slide.note.replace(/^First, .*?\. Then .*?\. /, '').split(/ (?:Later|Meanwhile), /);
+  const judged = [
+    { ...slide, moment: recorded, headline: '', note: '' },
+    { ...slide, headline: outcome.replace(/^(the|leaders) /, capitalize), note: reason },
+  ];
+  return falseSentences(history, judged, allEvents, seen);
+}
+
+export function isTrueTitleOf(history: History, title: string, events: readonly SimEvent[]): boolean {
+  const worldAfter = (count: number): World => worldAt(history, afterEvents(count));
+  const { end } = history;
+  return holdsAsTitle(title, { headline: title, events, allEvents: events, world: end, latest: end, worldAfter });
+}
