@@ -57,11 +57,12 @@ const heardBy = (id: number, events: readonly SimEvent[], type: string): readonl
   ]),
 ];
 
+const isGrant = ({ envelope }: SimEvent): boolean =>
+  envelope !== null && 'voteGranted' in envelope.body && envelope.body.voteGranted;
+
 /** Returns the candidate and the servers whose votes for its latest term have reached it. */
 function votesFor(ev: CauseEvidence, id: number, until = ev.world.events): readonly number[] {
-  const grants = ev.allEvents
-    .slice(startsOf(ev, id).at(-1)!.id, until)
-    .filter(({ envelope }) => envelope && 'voteGranted' in envelope.body && envelope.body.voteGranted);
+  const grants = ev.allEvents.slice(startsOf(ev, id).at(-1)!.id, until).filter(isGrant);
   return heardBy(id, grants, 'RequestVoteResponse');
 }
 
@@ -311,6 +312,14 @@ const CLAIMS: readonly Claim[] = [
       [...tallies.matchAll(/(.*?) (?:has|each have) (\d+) of (\d+) votes/g)].every(([, servers, count, size]) =>
         idsIn(servers!).every((id) => votesFor(ev, id).length === +count! && votersOf(ev.world, id).length === +size!),
       ),
+  ],
+  [
+    'S(\\d+) has (\\d+) of (\\d+) pre-votes and needs (\\d+) to start an election for term (\\d+)',
+    (ev, id, count, size, needed, term) => {
+      const start = pastOf(ev).findLast((e) => e.server === +id && e.timer === 'election')!;
+      const heard = heardBy(+id, ev.allEvents.slice(start.id, ev.world.events).filter(isGrant), 'PreVoteResponse');
+      return heard.length === +count && (+size >> 1) + 1 === +needed && termOf(serverOf(ev.world, +id)) + 1 === +term;
+    },
   ],
   [
     'Election: S(\\d+) needs (\\d+) more votes?',
