@@ -11,7 +11,7 @@ import { findLeaderRecord } from '#sim/state/ghost.ts';
 import { EventMark, type SimEvent } from '#sim/state/types.ts';
 import { isCut, nodeOf, type World } from '#sim/state/world.ts';
 import { lastEventWhere, MAX_ELECTION_EVENTS, voteInTerm } from '../explain/lookup/events.ts';
-import { lastCommand } from '../explain/lookup/faults.ts';
+import { lastCommand } from '../explain/lookup/commands.ts';
 import type { History } from '../record/history.ts';
 import { momentAfter } from '../record/navigation.ts';
 import { eventById, eventsFrom, worldAt } from '../record/replay.ts';

@@ -128,10 +128,6 @@ export interface LogEnd {
   readonly term: Term;
 }
 
-/** Whether the first log, a candidate's, is less up-to-date than all others. With a rule off, a voter may deny one that isn't. */
-export const isOutdated = ([own, ...others]: readonly LogEnd[]): boolean =>
-  others.every(({ term, index }) => (term - own!.term || index - own!.index) > 0);
-
 export interface EventNews {
   readonly kind: NewsKind;
   /** The event, with its id, time, server and message. */

@@ -1,9 +1,13 @@
 /** Words an election that fails, and a write that gets no majority. The sentences need no picture or earlier heading. */
-import { type Defeat, isOutdated, type StuckWrite } from '#history/news/types.ts';
+import type { Defeat, LogEnd, StuckWrite } from '#history/news/types.ts';
 import { NOBODY, type ServerId } from '#raft/core/types.ts';
 import { capitalize, plural, shortServerNames } from '#sim/util/english.ts';
 import { commandName } from '../core/names.ts';
 import type { EventHeading } from './event-heading.ts';
+
+/** Whether the first log, a candidate's, is less up-to-date than all others. With a rule off, a voter may deny one that isn't. */
+export const isOutdated = ([own, ...others]: readonly LogEnd[]): boolean =>
+  others.every(({ term, index }) => (term - own!.term || index - own!.index) > 0);
 
 /** A voter that is down or out of reach may still vote, so only denials make a candidate lose. */
 export function defeatHeading(defeat: Defeat): EventHeading {

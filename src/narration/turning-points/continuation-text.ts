@@ -1,6 +1,6 @@
 /** Words what happens beyond the end of a recording. */
 import type { History } from '#history/record/history.ts';
-import { hasConnectedMajority } from '#sim/analysis/connectivity.ts';
+import { hasConnectedMajority } from '#sim/analysis/majority.ts';
 import type { EventHeading } from '../news/event-heading.ts';
 import { survivesDisabledRules } from './ending-text.ts';
 import { joinSentences, type State, withoutOpeningCapital } from './telling.ts';

@@ -5,12 +5,8 @@ import { commandOf } from '#history/turning-points/fold.ts';
 import { entriesIn } from '#history/turning-points/scanned-event.ts';
 import { type Occurrence, partsOf, serversOf } from '#history/turning-points/types.ts';
 import type { ServerId } from '#raft/core/types.ts';
-import {
-  connectivityOf,
-  hasConnectedMajority,
-  isConnectedToMajority,
-  connectedLeaders,
-} from '#sim/analysis/connectivity.ts';
+import { connectivityOf, connectedLeaders } from '#sim/analysis/connectivity.ts';
+import { hasConnectedMajority, isConnectedToMajority } from '#sim/analysis/majority.ts';
 import { isolationReason } from '#sim/analysis/reachability.ts';
 import { nodeOf, type World } from '#sim/state/world.ts';
 import { reconnectionsText } from '../events/reconnections.ts';

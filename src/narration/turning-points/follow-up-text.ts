@@ -9,7 +9,8 @@ import {
   partsOf,
   serversOf,
 } from '#history/turning-points/types.ts';
-import { isConnectedToMajority, isConnectedToQuorum } from '#sim/analysis/connectivity.ts';
+import { isConnectedToQuorum } from '#sim/analysis/connectivity.ts';
+import { isConnectedToMajority } from '#sim/analysis/majority.ts';
 import { clientCommandText } from '#sim/state/command-text.ts';
 import type { SimOperation } from '#sim/state/operation.ts';
 import { nodeOf, type World } from '#sim/state/world.ts';

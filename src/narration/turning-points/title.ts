@@ -15,12 +15,8 @@ import {
 import { hasQuorum } from '#raft/core/quorum.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import { configurationText, currentConfiguration, memberStatusIn } from '#sim/analysis/configuration.ts';
-import {
-  connectivityOf,
-  hasConnectedMajority,
-  isConnectedToMajority,
-  majorityStatusAt,
-} from '#sim/analysis/connectivity.ts';
+import { connectivityOf } from '#sim/analysis/connectivity.ts';
+import { hasConnectedMajority, isConnectedToMajority, majorityStatusAt } from '#sim/analysis/majority.ts';
 import { hasConnectedQuorum } from '#sim/analysis/reachability.ts';
 import type { CommandName } from '#sim/index.ts';
 import { commitsAt } from '#sim/state/commits.ts';

@@ -1,6 +1,6 @@
 /** Reads from a world which servers are running, which links are cut, and what makes a quorum. */
 import { configurationOf } from '#raft/core/configuration.ts';
-import { hasQuorum, isMajority, QUORUM_RULES } from '#raft/core/quorum.ts';
+import { hasQuorum, QUORUM_RULES } from '#raft/core/quorum.ts';
 import { replicationTargetsOf } from '#raft/core/replication-targets.ts';
 import { NOBODY, type ServerId } from '#raft/core/types.ts';
 import { activeRules } from '#raft/core/rules.ts';
@@ -17,13 +17,6 @@ export const quorumStatusAt = (
 ): QuorumStatus =>
   quorumStatusOf(activeRules(QUORUM_RULES, options), configurationOf(server, options), server.id, agreeingIds);
 
-/** The same with a true majority, whichever rules are off. */
-export const majorityStatusAt = (
-  { options }: World,
-  { server }: SimNode,
-  agreeingIds: readonly ServerId[],
-): QuorumStatus => quorumStatusOf(QUORUM_RULES, configurationOf(server, options), server.id, agreeingIds);
-
 export const connectivityOf = (world: World): Connectivity => ({
   servers: world.nodes.map(({ id, status, server }) => ({
     id,
@@ -39,16 +32,6 @@ export function isConnectedToQuorum(world: World, id: ServerId): boolean {
   const network = connectivityOf(world);
   return network.isQuorum(id, reachabilityOf(network, id).responding);
 }
-
-/** Whether the server is running, and exchanges messages with more than half of its voters, whichever rules are off. */
-export function isConnectedToMajority(world: World, id: ServerId): boolean {
-  const { status, server } = nodeOf(world, id);
-  const { responding } = reachabilityOf(connectivityOf(world), id);
-  return status === 'up' && isMajority(configurationOf(server, world.options), (voter) => responding.includes(voter));
-}
-
-export const hasConnectedMajority = (world: World): boolean =>
-  world.nodes.some(({ id }) => isConnectedToMajority(world, id));
 
 /** Returns the running leaders that are connected to a quorum, even if its servers are in a later term. */
 export const connectedLeaders = (world: World): readonly ServerId[] =>

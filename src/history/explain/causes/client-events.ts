@@ -13,7 +13,8 @@ import { noLeaseReasonOf } from '../../describe/clients/leases.ts';
 import type { History } from '../../record/history.ts';
 import { type EventId, EventMark, type SimEvent } from '#sim/state/types.ts';
 import { ANY_SERVER } from '#sim/util/wildcards.ts';
-import { cutThatDropped, lastCommand, findActiveSeparatingFault } from '../lookup/faults.ts';
+import { cutThatDropped, findActiveSeparatingFault } from '../lookup/faults.ts';
+import { lastCommand } from '../lookup/commands.ts';
 import {
   type ServerResponse,
   serverResponseOf,

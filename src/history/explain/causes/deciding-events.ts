@@ -6,7 +6,8 @@ import { startsHonoringLease } from '../../describe/clients/leases.ts';
 import { RULE_READERS } from '../../describe/facts.ts';
 import type { History } from '../../record/history.ts';
 import { EventMark, type SimEvent } from '#sim/state/types.ts';
-import { lastCommand, lastCrash } from '../lookup/faults.ts';
+import { lastCrash } from '../lookup/faults.ts';
+import { lastCommand } from '../lookup/commands.ts';
 import { findMissingResponseCauses } from './timeouts.ts';
 import {
   becameLeader,

@@ -11,7 +11,8 @@ import type { History } from '../../record/history.ts';
 import { ACCURATE_CLOCK } from '#sim/state/node.ts';
 import { type EventId, EventMark, type Micros, NO_EVENT, type SimEvent } from '#sim/state/types.ts';
 import { ANY_SERVER } from '#sim/util/wildcards.ts';
-import { cutsLink, isCommand, lastCommand, lastCut, reconnects, separates, stopsServer } from '../lookup/faults.ts';
+import { cutsLink, isCommand, lastCut, reconnects, separates, stopsServer } from '../lookup/faults.ts';
+import { lastCommand } from '../lookup/commands.ts';
 import { eventOf, lastEventWhere } from '../lookup/events.ts';
 import { activeDriftCommand, findLinkDegradationEvent } from '../lookup/degradations.ts';
 

@@ -3,7 +3,8 @@ import type { ServerId } from '#raft/core/types.ts';
 import type { History } from '../../record/history.ts';
 import { ACCURATE_CLOCK } from '#sim/state/node.ts';
 import type { EventId, RunCommand, SimEvent } from '#sim/state/types.ts';
-import { lastCommand, restoresLink } from './faults.ts';
+import { restoresLink } from './faults.ts';
+import { lastCommand } from './commands.ts';
 
 /**
  * Returns the command that made this event's clock drift, or made its message's link flaky or slow; null if there is

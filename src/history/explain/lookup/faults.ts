@@ -2,12 +2,11 @@
 import { FIRST_CLIENT } from '#sim/commands/params.ts';
 import { clientOfEnvelope } from '#sim/state/envelope.ts';
 import type { History } from '../../record/history.ts';
-import { countWhile } from '#sim/util/binary-search.ts';
 import { CLIENT, type EventId, type RunCommand, type SimEvent } from '#sim/state/types.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import { allVotersIn, configurationOf } from '#raft/core/configuration.ts';
 import { isCut, nodeOf } from '#sim/state/world.ts';
-import { eventOf } from './events.ts';
+import { lastCommand } from './commands.ts';
 import { commandDefinition, type CommandName, setsStatus } from '#sim/commands/index.ts';
 
 /** Whether the event is a command that cut the link from one server to another. */
@@ -93,21 +92,4 @@ export function faultsBlockingLeader(history: History, leader: ServerId): readon
 /** Returns the server's last crash before `before`. */
 export function lastCrash(history: History, before: EventId, server: ServerId): SimEvent | null {
   return lastCommand(history, before, (command) => setsStatus(command, server, 'down'));
-}
-
-/**
- * Returns the last matching command before `before` that was not rejected. It searches the run's command list, so only
- * matching events have to be replayed.
- */
-export function lastCommand(
-  history: History,
-  before: EventId,
-  matches: (command: RunCommand) => boolean,
-): SimEvent | null {
-  const { end: worldAtEnd, commandEventIds } = history;
-  for (let position = countWhile(commandEventIds, (id) => id < before) - 1; position >= 0; position--) {
-    const event = matches(worldAtEnd.run.commands[position]!) ? eventOf(history, commandEventIds[position]!) : null;
-    if (event !== null && event.rejection === null) return event;
-  }
-  return null;
 }

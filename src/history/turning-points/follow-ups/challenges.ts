@@ -2,7 +2,8 @@
 import { allVotersIn, configurationOf } from '#raft/core/configuration.ts';
 import type { Server, ServerId } from '#raft/core/types.ts';
 import { currentConfiguration } from '#sim/analysis/configuration.ts';
-import { isConnectedToQuorum, connectedLeaders, isConnectedToMajority } from '#sim/analysis/connectivity.ts';
+import { isConnectedToQuorum, connectedLeaders } from '#sim/analysis/connectivity.ts';
+import { isConnectedToMajority } from '#sim/analysis/majority.ts';
 import { EventMark } from '#sim/state/types.ts';
 import { isCut, nodeOf, type World } from '#sim/state/world.ts';
 import { defeatAsOf } from '../../news/defeats.ts';
