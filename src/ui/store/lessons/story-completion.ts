@@ -13,7 +13,7 @@ type Session = Pick<WorkerSession, 'request'>;
 /** The lesson stays the same object if there is nothing to add. */
 export async function loadCompleteStory({ lesson, runs }: LoadedStory, session: Session): Promise<LoadedStory> {
   const story = { lesson: await withMainPointAsTitle(lesson, session), runs };
-  return lesson.tellsTurningPoints ? loadContinuedStory(story, session) : story;
+  return loadContinuedStory(story, session);
 }
 
 /** A story that was told from the open run's turning points has had its title from the start. */
