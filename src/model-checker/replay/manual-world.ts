@@ -12,7 +12,6 @@ import {
   type CommandInput,
   type CommandName,
   commandRejection,
-  commandRejectionText,
   createWorld,
   executeCommand,
   forkWorld,
@@ -48,7 +47,7 @@ export function applyManualCommand<Name extends CommandName>(
   if (world.isClockManual && name !== 'drop') advanceTo(world, world.now + MANUAL_STEP_TIME);
   const event = executeCommand(world, name, args);
   if (event.rejection !== null)
-    throw new Error(`The simulator rejected a step from the model checker: ${commandRejectionText(event.rejection)}`);
+    throw new Error(`The simulator rejected a step from the model checker: ${event.rejection.reason}`);
   advanceTo(world, world.now);
   return event;
 }
