@@ -58,13 +58,14 @@ function causeOfSilence(
       telling,
       cause === 'restart' ? own.find((part) => commandOf(part)?.name === 'restart')! : end,
     );
-    const { role, leaderId } = nodeOf(then, server).server.volatile;
+    const follower = nodeOf(then, server);
+    const { role, leaderId } = follower.server.volatile;
     const hasCampaigned = reign.some(
       (part) =>
         part.moment.events <= then.events && campaignIn(part.news) && (cause === 'restart' || part.server === server),
     );
     // What becomes of the leader changes nothing for a server that has stopped hearing it, or waiting for it.
-    const isWaiting = role.name === 'follower' && (leaderId === leader || !hasCampaigned);
+    const isWaiting = follower.status === 'up' && role.name === 'follower' && (leaderId === leader || !hasCampaigned);
     return isWaiting && !isCut(then, leader, server) ? cause : null;
   }
   if (status !== 'up') return 'stop';

@@ -2,7 +2,7 @@
 import { entriesOf, partsOf } from '#history/turning-points/types.ts';
 import { configurationOf, isVoterIn } from '#raft/core/configuration.ts';
 import { lastConfigurationEntry } from '#raft/core/log.ts';
-import { isCommitted } from '#sim/analysis/commitment.ts';
+import { holdersOf, isCommitted } from '#sim/analysis/commitment.ts';
 import { newestLeader } from '#sim/analysis/configuration.ts';
 import { connectivityOf } from '#sim/analysis/connectivity.ts';
 import { majorityStatusAt } from '#sim/analysis/majority.ts';
@@ -28,10 +28,11 @@ export function openChangeSentence(world: World): string {
   const entry = leader && lastConfigurationEntry(leader.server.persistent.log);
   if (!entry || isCommitted(world, entry)) return '';
   const { responding } = reachabilityOf(connectivityOf(world), leader.id);
-  const { agreedCount, needed, group } = majorityStatusAt(world, leader, responding);
+  const possibleHolders = [...new Set([...responding, ...holdersOf(world, entry)])];
+  const { agreedCount, needed, group } = majorityStatusAt(world, leader, possibleHolders);
   if (agreedCount >= needed) return 'The membership change is not committed yet.';
   const voters = configurationOf(leader.server, world.options)[group === 'old' ? 'outgoing' : 'voters'];
-  const missing = voters.filter((id) => !responding.includes(id));
+  const missing = voters.filter((id) => !possibleHolders.includes(id));
   const count = needed - agreedCount < missing.length ? `${needed - agreedCount} of ` : '';
   return `The membership change is not committed, because ${serverSet(voters)} needs ${count}${serverNames(missing)} for a majority.`;
 }

@@ -16,6 +16,9 @@ describe('a leader’s restart', () => {
     expect(textOf(story('elect S1; replicate; cut from S1 to S4; crash S1; restart S1; elect S4'))).not.toContain(
       'because S1',
     );
+    expect(textOf(story('elect S1; replicate; crash S4; crash S1; restart S1; restart S4; elect S4'))).not.toContain(
+      'because S1',
+    );
   });
 
   test('brings back the majority that the winner had lacked', () =>
@@ -55,6 +58,12 @@ describe('with a rule off that changes the quorum', () => {
     expect(story(`rule off: halfIsEnough; ${steps.replace('S1 and S2', 'S3 and S4')}`).texts[1]).toContain(
       'The leader S1 still has a majority.',
     );
+  });
+
+  test('a commit is not said to need more copies than this leader waits for', () => {
+    const steps = 'elect S1; write x=1; deliver S1 -> S2; deliver S1 -> S2';
+    expect(textOf(story(steps))).toContain('a commit needs 3');
+    expect(textOf(story(`rule off: halfIsEnough; ${steps}`))).not.toContain('needs 3');
   });
 
   test('more than half are not said to be no majority', () =>
@@ -128,6 +137,11 @@ describe('a removal', () => {
     expect(textOf(story(`${REMOVAL}; remove S3; replicate`))).not.toContain('not committed');
   });
 
+  test('doesn’t need a server that has crashed after it stored the change', () => {
+    const steps = 'elect S1; replicate; remove S5; deliver S1 -> S2; deliver S2 -> S1; crash S2; crash S3';
+    expect(story(steps).texts.at(-1)).toContain('The membership change is not committed yet.');
+  });
+
   test('is committed immediately if the leader is the only voter left', () =>
     expect(story('servers: 2; elect S1; replicate; crash S2; remove S2').slides.at(-1)).toMatchObject({
       note: expect.stringMatching(/^The change is committed: .* S1 is its only voter\./),
@@ -182,4 +196,16 @@ test('a deleted entry is named by its index and terms if the same command takes 
     note: 'Entry 2 was from term 1, and conflicts with leader S2’s, which is from term 2.',
     focus: { labels: [{ server: 1, text: 'Deletes entry 2' }] },
   });
+});
+
+test('the other writes of that deletion are still named as lost', () => {
+  const logs = 'start S1 with log 1 1 1 1; start S2 with log 1 2; start S3 with log 1 2';
+  const { title, texts } = story(`servers: 3; options: no noop; ${logs}; elect S2; write y=9; replicate`);
+  expect([title, texts.at(-1)]).toEqual(['S1 loses x=3 and x=4', expect.stringContaining('That removes x=3 and x=4.')]);
+});
+
+test('a violation tells such a deletion too', () => {
+  const logs = 'start S1 with log 1 1 1; start S2 with log 1 2; start S3 with log 1 2';
+  const steps = `servers: 3; options: no noop; rule off: appendsUnchecked; ${logs}; elect S2; write x=3; replicate`;
+  expect(story(steps).texts.find((text) => text.startsWith('Safety violation'))).toMatch(/\| S1 deletes entry 3\./);
 });
