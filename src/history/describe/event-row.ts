@@ -2,9 +2,7 @@
  * Describes an event on demand, from the states before and after it, its message and the rules that fired. An outcome
  * is one thing that a server or client did in the event.
  */
-import { QUORUM_RULES } from '#raft/core/quorum.ts';
-import { activeRules } from '#raft/core/rules.ts';
-import { resizesQuorum } from '#sim/analysis/quorum-status.ts';
+import { hasResizedQuorum } from '#sim/analysis/quorum-status.ts';
 import { bySeverity } from '#sim/checks/severity.ts';
 import { clientOfMessage, messageKind, summarizeMessage } from '#sim/network/message-kind.ts';
 import { delayedChangeOutcomes, transferStartOutcomes } from './availability/transfer.ts';
@@ -28,7 +26,7 @@ export function describeEvent(event: SimEvent, violations: readonly Violation[] 
   const outcomes = [...violationOutcomes, ...outcomesOf(event)];
   const firedRules = ruleReportsWithFacts(event, outcomes);
   const row = { id, at, kind, server, cause, message: envelope?.id ?? NO_MESSAGE, marks, outcomes, firedRules };
-  return resizesQuorum(activeRules(QUORUM_RULES, event.options)) ? { ...row, hasResizedQuorum: true } : row;
+  return hasResizedQuorum(event.options) ? { ...row, hasResizedQuorum: true } : row;
 }
 
 /** Returns the event's outcomes, most important first. There is always at least one. */

@@ -199,7 +199,7 @@ export type EventOutcome =
    * leader.
    */
   | ({ readonly what: 'checksQuorum' } & QuorumCheck)
-  | ({ readonly what: 'stepsDownWithoutQuorum'; readonly term: Term } & QuorumCheck)
+  | ({ readonly what: 'stepsDownWithoutQuorum'; readonly term: Term; readonly hasResizedQuorum?: true } & QuorumCheck)
   /** The leader was asked to step down, and stays in `term`. */
   | { readonly what: 'stepsDownOnRequest'; readonly term: Term }
   /** The steps of a leadership transfer: it starts, the leader sends TimeoutNow, or it times out (diss. §3.10). */

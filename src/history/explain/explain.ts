@@ -2,9 +2,7 @@
  * Explains why something happened in a history, or why it has not. The result is plain data. A diagnosis says what
  * keeps something from happening.
  */
-import { QUORUM_RULES } from '#raft/core/quorum.ts';
-import { activeRules } from '#raft/core/rules.ts';
-import { resizesQuorum } from '#sim/analysis/quorum-status.ts';
+import { hasResizedQuorum } from '#sim/analysis/quorum-status.ts';
 import type { SimOperation } from '#sim/state/operation.ts';
 import { cachedEventRow } from '../record/event-rows.ts';
 import type { History } from '../record/history.ts';
@@ -51,7 +49,7 @@ export function explain(history: History, query: ExplanationQuery): Explanation 
     quorumConflicts: event === null ? [] : findQuorumConflicts(history, event),
     ...(hasSubject && query.about === 'entry' && { entryFate: entryFateOf(history, query, event) }),
     ...(roleSource && { roleSource }),
-    ...(resizesQuorum(activeRules(QUORUM_RULES, world.options)) && { hasResizedQuorum: true }),
+    ...(hasResizedQuorum(world.options) && { hasResizedQuorum: true }),
   };
 }
 

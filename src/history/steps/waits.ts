@@ -4,6 +4,7 @@ import { lastTerm } from '#raft/core/log.ts';
 import { leaderExtrasOf } from '#raft/core/state.ts';
 import type { Server, ServerId } from '#raft/core/types.ts';
 import { changeBlockerOf } from '#raft/membership/changes.ts';
+import { hasResizedQuorum } from '#sim/analysis/quorum-status.ts';
 import type { SimOperation } from '#sim/state/operation.ts';
 import { CLIENT, EventMark, type SimEvent } from '#sim/state/types.ts';
 
@@ -25,6 +26,7 @@ export interface StepWait {
     | 'transfer'
     | 'paused'
     | 'lostMessage';
+  readonly hasResizedQuorum?: true;
 }
 
 const lastStateOf = (events: readonly SimEvent[], id: ServerId): Server | undefined =>
@@ -40,7 +42,8 @@ export function operationWait(events: readonly SimEvent[]): StepWait | null {
   if (last?.operation?.outcome !== 'pending') return null;
   const { client, readMode } = last.operation;
   const subject = { client, isRead: readMode !== null };
-  return { subject, ...causeOf(last.operation, events.slice(events.indexOf(last))) };
+  const cause = causeOf(last.operation, events.slice(events.indexOf(last)));
+  return { subject, ...cause, ...(hasResizedQuorum(last.options) && { hasResizedQuorum: true }) };
 }
 
 /** `events` start with the one that sent the operation's last request. */

@@ -32,7 +32,7 @@ export function withoutRoutineWrites(
       .flatMap((commit) => commit.entries.map((entry) => [entryKey(entry), commit] as const)),
   );
   const isToldByCommit = (point: TurningPoint): boolean =>
-    point.parts.every(({ kind }) => kind === 'write') &&
+    point.parts.every(({ kind, news }) => kind === 'write' && !news.stuckWrite) &&
     entriesOf(point.parts).every((entry) => {
       const commit = commits.get(entryKey(entry));
       return commit?.term === entry.term && countDividers(commit) === countDividers(point.parts[0]!);

@@ -6,7 +6,7 @@ import type { ActionOutcome, EventOutcome } from '#history/describe/outcome.ts';
 import { NOBODY } from '#raft/core/ids.ts';
 import type { RoleName, ServerId, Term } from '#raft/core/types.ts';
 import { NO_CLIENT } from '#sim/state/types.ts';
-import { serverNames } from '#sim/util/english.ts';
+import { quorumTerm, serverNames } from '#sim/util/english.ts';
 import { logDenialText } from '../core/denial-text.ts';
 import { commandName, configurationName, dataText, entryRangeText, valueText } from '../core/names.ts';
 import { formatClock, shortEntryRange } from '../core/numbers.ts';
@@ -199,8 +199,8 @@ export const OUTCOME_WORDING = {
   stepsDownWithoutQuorum: {
     clause: () => ['fails its quorum check'],
     sequel: 'steps down',
-    label: () => 'Stepped down: no majority',
-    note: () => ({ ...STEPS_DOWN, reason: 'no majority' }),
+    label: ({ hasResizedQuorum }) => `Stepped down: no ${quorumTerm(hasResizedQuorum)}`,
+    note: ({ hasResizedQuorum }) => ({ ...STEPS_DOWN, reason: `no ${quorumTerm(hasResizedQuorum)}` }),
   },
   transfersLeadership: {
     clause: ({ to }) => richText`starts transferring leadership to ${serverRef(to)}`,

@@ -4,7 +4,8 @@
  * rules, which can change this, so the definition in effect is passed in as `rules`.
  */
 import { countQuorum, hasQuorum, QUORUM_RULES, type QuorumRules } from '#raft/core/quorum.ts';
-import type { Configuration, ServerId } from '#raft/core/types.ts';
+import { activeRules } from '#raft/core/rules.ts';
+import type { Configuration, Options, ServerId } from '#raft/core/types.ts';
 
 /** With one of these rules off, a candidate may win although too many voters have denied it their votes. */
 export const FINAL_VOTE_RULES = [
@@ -17,6 +18,9 @@ export const FINAL_VOTE_RULES = [
 
 /** Whether a rule that is off lets servers decide with fewer or more voters than a majority. */
 export const resizesQuorum = ({ quorumSize }: QuorumRules): boolean => quorumSize !== QUORUM_RULES.quorumSize;
+
+export const hasResizedQuorum = (options: Pick<Options, 'ruleOverrides'>): boolean =>
+  resizesQuorum(activeRules(QUORUM_RULES, options));
 
 export interface GroupCount {
   readonly agreedCount: number;

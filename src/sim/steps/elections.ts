@@ -3,9 +3,10 @@ import { allVotersIn, configurationOf, isVoterIn } from '#raft/core/configuratio
 import { NOBODY, type Role, type ServerId, type Term, Vote } from '#raft/core/types.ts';
 import { grantingVotersIn } from '#raft/core/votes.ts';
 import { newestLeader } from '../analysis/configuration.ts';
+import { hasResizedQuorum } from '../analysis/quorum-status.ts';
 import { advanceTo } from '../event-loop.ts';
 import { nodeOf } from '../state/world.ts';
-import { plural, serverNames } from '../util/english.ts';
+import { plural, quorumTerm, serverNames } from '../util/english.ts';
 import { MAX_ELECTION_ATTEMPTS, type StepArgs } from './definitions.ts';
 import { denialText } from './denial-text.ts';
 import {
@@ -34,7 +35,8 @@ export function elect(draft: StepDraft, args: StepArgs<'elect'>): void {
       throw new StepFailure(
         `S${server} wins term ${termOf(draft, server)}, but steps down immediately, because it is not a voter.`,
       );
-    const otherReason = via.length > 0 ? 'these voters are not a majority' : 'it can’t reach a majority';
+    const quorum = quorumTerm(hasResizedQuorum(draft.world.options));
+    const otherReason = via.length > 0 ? `these voters are not a ${quorum}` : `it can’t reach a ${quorum}`;
     const refusals = describeRefusals(draft, server, voters);
     throw new StepFailure(
       refusals ? `S${server} can’t win. ${refusals}` : `S${server} can’t win, because ${otherReason}.`,

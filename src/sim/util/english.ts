@@ -55,3 +55,6 @@ export const shortServerNames = (ids: readonly number[]): string =>
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 export const splitSentences = (text: string): readonly string[] => text.split(/(?<=\.) (?=[A-Z])/);
+
+/** "Majority" always means more than half, which a rule that is off can make too many or too few. */
+export const quorumTerm = (isResized = false): string => (isResized ? 'quorum' : 'majority');

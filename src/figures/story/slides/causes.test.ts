@@ -94,6 +94,13 @@ describe('a write that is not committed', () => {
     expect(textWithout('halfIsEnough')).toMatch(/^S1 appends z=4 /);
   });
 
+  test('keeps its slide with such a rule off, even if it is committed later', () => {
+    const steps = 'elect S1; replicate; partition S1 and S2 from the rest; write x=2; heal; replicate';
+    const { title, headings } = story(steps);
+    expect(story(`rule off: commitsByCount; ${steps}`)).toMatchObject({ title, headings });
+    expect(title).toBe('x=2 waits for a majority');
+  });
+
   test('is not said to be rejected by servers that are down', () =>
     expect(tellLive([...[1, 2, 3, 4, 5].map(crash), write('1'), 30_000]).texts.at(-1)).toContain(
       'No server accepted the command, so it had no effect.',

@@ -1,6 +1,7 @@
 /** CheckQuorum (diss. §6.2): a leader steps down when no majority has replied for an election timeout. */
 import { CHECK_QUORUM_RULE } from '#raft/catalog/ids.ts';
 import { recentRespondersOf } from '#raft/roles/check-quorum.ts';
+import { hasResizedQuorum } from '#sim/analysis/quorum-status.ts';
 import type { SimEvent } from '#sim/state/types.ts';
 import { groupField, majorityShortfallFacts, quorumGroupOf, type QuorumTally } from '../core/quorum-groups.ts';
 import type { RuleReportReaders } from '../core/rule-reader.ts';
@@ -20,7 +21,12 @@ export function quorumCheckOutcomes(event: SimEvent): EventOutcome[] {
   return [
     report.verdict === 'tookEffect'
       ? { what: 'checksQuorum', ...countFields }
-      : { what: 'stepsDownWithoutQuorum', ...countFields, term },
+      : {
+          what: 'stepsDownWithoutQuorum',
+          ...countFields,
+          term,
+          ...(hasResizedQuorum(event.options) && { hasResizedQuorum: true }),
+        },
   ];
 }
 
