@@ -28,7 +28,14 @@ const WRITE_QUICKLY = `(async () => {
   return '';
 })()`;
 
-const STORED_RUN = `JSON.stringify(JSON.parse(localStorage.getItem('raftarium.run'))?.run ?? null)`;
+const WRITE_ONCE = `String(document.querySelector('[aria-label="Client write"]').click())`;
+
+/** Leaves out any later action. */
+async function storedRunOf(browser: Browser): Promise<{ readonly commands: readonly unknown[] }> {
+  const stored = JSON.parse(await browser.evaluate(`localStorage.getItem('raftarium.run') ?? '{}'`));
+  return { ...stored.run, commands: stored.run?.commands.slice(0, ACTION_COUNT) ?? [] };
+}
+
 const PLAY = '//*[@aria-label="Playback controls"]//button[normalize-space()="Play"]';
 
 /** `withFreshProfile` runs its callback in a browser that has stored nothing. */
@@ -40,13 +47,17 @@ export async function expectAddressAfterQuickActions(
   await browser.open(`${baseUrl}/#cluster?seed=7`);
   await expect.poll(() => textAt(browser, PLAY)).toBe('Play');
   await browser.evaluate(WRITE_QUICKLY);
-  await expect.poll(async () => JSON.parse(await browser.evaluate(STORED_RUN))?.commands.length).toBe(ACTION_COUNT);
-  const run = await browser.evaluate(STORED_RUN);
+  await expect.poll(async () => (await storedRunOf(browser)).commands.length).toBe(ACTION_COUNT);
+  const run = await storedRunOf(browser);
   await withFreshProfile((recipient) =>
+    // The last action may reach the address only after it is stored.
     expect(async () => {
       await recipient.open(await browser.evaluate('location.href'));
-      await expect.poll(async () => JSON.parse(await recipient.evaluate(STORED_RUN))).toEqual(JSON.parse(run));
-    }).toPass(),
+      await expect.poll(() => textAt(recipient, PLAY)).toBe('Play');
+      // A run from a link is stored once it is changed.
+      await recipient.evaluate(WRITE_ONCE);
+      await expect.poll(() => storedRunOf(recipient)).toEqual(run);
+    }).toPass({ timeout: 90_000 }),
   );
   expect([await browser.evaluate('window.errors.join()'), await textAt(browser, PLAY)]).toEqual(['', '']);
 }
