@@ -74,6 +74,7 @@ test('Share previews the slide, and Present shows it', async ({ page }) => {
   await dialog.getByRole('button', { name: /^Slides/ }).click();
   await dialog.getByRole('button', { name: 'Present', exact: true }).click();
   await expect(page.getByText('S1 is the leader of term 1').first()).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Exit presentation' })).toBeVisible();
   await expect(dialog).toHaveCount(0);
   await page.keyboard.press('End');
   await expect(page.getByRole('heading', { name: CONTINUES })).toBeVisible();

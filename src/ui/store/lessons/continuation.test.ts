@@ -9,6 +9,7 @@ import { MS } from '#sim/util/time.ts';
 import { eventually } from '../testing/eventually.ts';
 import { reload, settle } from '../testing/presentation.ts';
 import { startTestStore, type TestStore } from '../testing/test-store.ts';
+import { mayBeContinued } from './continuation.ts';
 import { sceneQueryAtSlideMarker } from './slide-queries.ts';
 
 const CONTINUES = /^If the run continues/;
@@ -44,6 +45,13 @@ async function goToContinuation(page: TestStore): Promise<void> {
   await settle();
   expect(shownSlide(page).headline).toMatch(CONTINUES);
 }
+
+test('the slide’s arrival doesn’t change whether the story may be continued, which decides what is spoken', async () => {
+  const page = await read(await linkTo());
+  expect(mayBeContinued(page.state().lesson!)).toBe(true);
+  await goToContinuation(page);
+  expect(mayBeContinued(page.state().lesson!)).toBe(true);
+});
 
 test('the slide is appended once, after the clip, and the reader stays on the same slide', async () => {
   const page = await read(await linkTo());

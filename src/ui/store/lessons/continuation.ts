@@ -10,19 +10,20 @@ import type { LoadedStory } from './slide-links.ts';
 const RUN_NAME = 'continuation';
 const OUTCOME_MARKER: RunMarker = 'outcome';
 
-/** A story gets no such slide if it has a question, other endings or this slide already, or if it ends in steps. */
+/** False if the story has a question or other endings, or ends in steps. It stays true once the slide is there. */
 export function mayBeContinued({ lesson, runs }: LoadedStory): boolean {
-  const [recording, ...otherRuns] = Object.values(runs);
+  const { [RUN_NAME]: _continuation, ...ownRuns } = runs;
+  const [recording, ...otherRuns] = Object.values(ownRuns);
   const isPlain = lesson.tellsTurningPoints && otherRuns.length === 0 && !lesson.steps.some(({ question }) => question);
   return isPlain === true && !endsOnManualClock(recording!.storedRun.run);
 }
 
-/** Returns the same story if it may not be continued, or if nothing is decided. */
+/** Returns the same story if it may not be continued or has this slide already, or if nothing is decided. */
 export async function loadContinuedStory(
   story: LoadedStory,
   session: Pick<WorkerSession, 'request'>,
 ): Promise<LoadedStory> {
-  if (!mayBeContinued(story)) return story;
+  if (!mayBeContinued(story) || RUN_NAME in story.runs) return story;
   const { lesson, runs } = story;
   const { run, recordedEnd: end, scenario } = Object.values(runs)[0]!.storedRun;
   const serverNames = scenario?.serverNames;
