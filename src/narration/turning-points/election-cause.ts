@@ -65,7 +65,8 @@ function causeOfSilence(
         part.moment.events <= then.events && campaignIn(part.news) && (cause === 'restart' || part.server === server),
     );
     // What becomes of the leader changes nothing for a server that has stopped hearing it, or waiting for it.
-    const isWaiting = follower.status === 'up' && role.name === 'follower' && (leaderId === leader || !hasCampaigned);
+    const hasMissedRestart = cause === 'restart' && follower.status !== 'up';
+    const isWaiting = !hasMissedRestart && role.name === 'follower' && (leaderId === leader || !hasCampaigned);
     return isWaiting && !isCut(then, leader, server) ? cause : null;
   }
   if (status !== 'up') return 'stop';

@@ -96,7 +96,7 @@ function wasWaitingAt(ev: CauseEvidence, id: number, leader: number, isCause: (e
   )!;
   const cause = past.slice(win.id).find((e) => e.server === leader && isCause(e))!;
   const world = ev.worldAfter(cause.id);
-  if (!isUp(world, id)) return false;
+  if (cause.command?.name === 'restart' && !isUp(world, id)) return false;
   const lastHeard = past.findLast(
     ({ server, before, after, envelope }) =>
       server === id &&
