@@ -145,7 +145,7 @@ function logNoter(node: SimNode, events: readonly SimEvent[], section: PlayedSec
     if (has('servesRead')) [lastReadId, indexAtLastRead] = [event.id, event.after!.volatile.commitIndex];
     for (const { note } of logNotes.filter((timed) => timed.event === event)) {
       // Beside entries, a vote for a leader of an earlier section would look like another election.
-      if (!section.events.some(isElectionWin)) notes.delete('vote');
+      if (!section.events.some(makesLeader)) notes.delete('vote');
       // This note sums up earlier events too, so the read would seem to precede the entries that it waited for.
       if (notes.get('client')?.eventId === lastReadId && (note.indexes?.[0] ?? Infinity) <= indexAtLastRead)
         notes.delete('client');
@@ -168,7 +168,7 @@ function losesEntries({ before, after }: SimEvent): boolean {
   return index >= later.base.index ? termAt(later, index) !== lastTerm(earlier) : later.base !== earlier.base;
 }
 
-const isElectionWin = ({ marks, after }: SimEvent): boolean =>
+const makesLeader = ({ marks, after }: SimEvent): boolean =>
   (marks & EventMark.roleChange) !== 0 && after?.volatile.role.name === 'leader';
 
 /** Every new leader fails to commit older entries by counting. That matters only for an entry that could be lost. */

@@ -91,6 +91,13 @@ export const DEMONSTRATIONS: readonly Demonstration[] = [
     })),
   ),
   {
+    name: 'a majority lost just after two timeouts, and restored',
+    actions: ([leader, a, b, c, d]) => [
+      ...[forceTimeout(a), forceTimeout(b), crash(leader), crash(c), crash(d)],
+      ...[SETTLE, restart(c), elect(b)],
+    ],
+  },
+  {
     name: 'a majority lost to a partition into three sides',
     actions: ([leader, a, b, c]) => [partition([leader], [a, b]), timeout(a), timeout(c), HEAL, elect(a), SETTLE],
   },
@@ -130,6 +137,11 @@ export const DEMONSTRATIONS: readonly Demonstration[] = [
   { name: 'adding a server', servers: 3, actions: () => [write(1), SETTLE, ['addServer', {}], SETTLE, SETTLE] },
   { name: 'removing a follower', actions: ([, a]) => [remove(a), SETTLE, write(1), SETTLE] },
   { name: 'removing the leader', servers: 3, actions: ([leader, a]) => [remove(leader), SETTLE, elect(a)] },
+  {
+    name: 'a removal whose leader crashes',
+    servers: 3,
+    actions: ([leader, a, b]) => [remove(b), crash(leader), elect(a), restart(leader), SETTLE],
+  },
   { name: 'the walk of Try next', followsOpening: true, actions: suggestedWalk },
 ];
 

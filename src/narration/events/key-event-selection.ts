@@ -22,7 +22,7 @@ const hasMark =
     (marks & mark) !== 0;
 
 const isViolation = hasMark(EventMark.violation);
-const isElectionWin = hasOutcome('becomesLeader');
+const hasNewLeader = hasOutcome('becomesLeader');
 const isFault = hasMark(EventMark.fault);
 const isUserAction = ({ outcomes }: EventRow): boolean =>
   outcomes.some((outcome) => outcome.what === 'userCommand' && !COMMANDS_FORCING_NORMAL_EVENTS.has(outcome.name));
@@ -30,7 +30,7 @@ const isUserAction = ({ outcomes }: EventRow): boolean =>
 /** The importance of each kind of event. An event gets the weight of the first row that matches it. */
 const WEIGHT_BY_KIND: readonly (readonly [matches: (row: EventRow) => boolean, weight: number])[] = [
   [isViolation, 10],
-  [isElectionWin, 9],
+  [hasNewLeader, 9],
   [isFault, 8],
   [hasMark(EventMark.configurationChange), 7],
   [hasOutcome('installsSnapshot'), 7],
@@ -55,7 +55,7 @@ export function selectKeyEvents(events: readonly KeyEvent[], limit: number): rea
   const counts = new Map<number | string, number>();
   const ranked = events.map((event) => {
     const { row, headline } = event;
-    if (isFault(row) || isElectionWin(row)) counts.clear();
+    if (isFault(row) || hasNewLeader(row)) counts.clear();
     const kind = WEIGHT_BY_KIND.findIndex(([matches]) => matches(row));
     const repetitionKey = isViolation(row) ? headline : kind;
     const count = (counts.get(repetitionKey) ?? 0) + 1;

@@ -1,12 +1,13 @@
 /** Words the outcome of a membership change. */
 import { entriesOf, partsOf } from '#history/turning-points/types.ts';
 import { configurationOf, isVoterIn } from '#raft/core/configuration.ts';
-import { lastConfigurationEntry } from '#raft/core/log.ts';
+import { type Entry, lastConfigurationEntry } from '#raft/core/log.ts';
 import { holdersOf, isCommitted } from '#sim/analysis/commitment.ts';
-import { newestLeader } from '#sim/analysis/configuration.ts';
+import { newestLeader, nodeWithNewestConfiguration } from '#sim/analysis/configuration.ts';
 import { connectivityOf } from '#sim/analysis/connectivity.ts';
 import { majorityStatusAt } from '#sim/analysis/majority.ts';
 import { reachabilityOf } from '#sim/analysis/reachability.ts';
+import type { SimNode } from '#sim/state/node.ts';
 import { nodeOf, type World } from '#sim/state/world.ts';
 import { serverNames, serverSet } from '#sim/util/english.ts';
 import type { Telling } from './telling.ts';
@@ -22,11 +23,19 @@ export function instantChangeText({ point, world }: Telling): string {
     : '';
 }
 
-/** Returns '' if the leader has no uncommitted configuration entry. */
+function uncommittedConfigurationAt(world: World, { server }: SimNode): Entry | undefined {
+  const entry = lastConfigurationEntry(server.persistent.log);
+  return entry && !isCommitted(world, entry) ? entry : undefined;
+}
+
+/** Returns '' if the leader's configuration and the newest one are both committed. */
 export function openChangeSentence(world: World): string {
   const leader = newestLeader(world);
-  const entry = leader && lastConfigurationEntry(leader.server.persistent.log);
-  if (!entry || isCommitted(world, entry)) return '';
+  const entry = leader && uncommittedConfigurationAt(world, leader);
+  if (!entry)
+    return uncommittedConfigurationAt(world, nodeWithNewestConfiguration(world))
+      ? 'The membership change is not committed.'
+      : '';
   const { responding } = reachabilityOf(connectivityOf(world), leader.id);
   const possibleHolders = [...new Set([...responding, ...holdersOf(world, entry)])];
   const { agreedCount, needed, group } = majorityStatusAt(world, leader, possibleHolders);

@@ -13,17 +13,15 @@ import { serverSet, serversText } from '../util/english.ts';
  * statements about the whole cluster.
  */
 export function currentConfiguration(world: World): Configuration {
-  const { nodes, options } = world;
-  const leader = newestLeader(world);
-  const [firstNode, ...otherNodes] = nodes;
-  const newestNode = otherNodes.reduce(
-    (best, node) => (isNewer(configurationPositionOf(node), configurationPositionOf(best)) ? node : best),
-    firstNode!,
-  );
+  const { options } = world;
+  const [leader, newestNode] = [newestLeader(world), nodeWithNewestConfiguration(world)];
   if (leader !== null && leader.server.persistent.currentTerm >= configurationPositionOf(newestNode).term)
     return configurationOf(leader.server, options);
   return latestConfiguration(newestNode.server.persistent.log, options);
 }
+
+export const nodeWithNewestConfiguration = ({ nodes }: World): SimNode =>
+  nodes.reduce((best, node) => (isNewer(configurationPositionOf(node), configurationPositionOf(best)) ? node : best));
 
 /** The leader of the highest term among servers that have not crashed. It may be paused. Null if there is none. */
 export function newestLeader({ nodes }: World): SimNode | null {

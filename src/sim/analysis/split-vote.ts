@@ -1,6 +1,6 @@
 /** The split vote that the heading, Why? and the ballot report. They all use this test, so that they agree. */
 import { configurationOf, isJoint } from '#raft/core/configuration.ts';
-import { hasQuorum } from '#raft/core/quorum.ts';
+import { hasQuorum, isMajority } from '#raft/core/quorum.ts';
 import { NOBODY, type Server, type ServerId, type Term } from '#raft/core/types.ts';
 import { grantingVotersIn } from '#raft/core/votes.ts';
 import { isSplitVote, votersOf } from '../conditions/predicates/split-vote.ts';
@@ -22,7 +22,22 @@ export interface SplitVote {
 /** An election is a split vote only if a majority could have voted in it, and not once a repair has brought one back. */
 export function currentSplitVote(world: World): SplitVote | null {
   const count = countWithoutWinner(world);
-  return count?.candidates.some(({ server }) => !nodeOf(world, server).lackedVoters) ? count : null;
+  return count?.candidates.some(({ server }) => hasAskedMajority(world, nodeOf(world, server))) ? count : null;
+}
+
+/** A request that is still on its way counts, unless its recipient is down. */
+function hasAskedMajority(world: World, candidate: SimNode): boolean {
+  const { id, server, askedVoters } = candidate;
+  const awaiting = pendingMessages(world).flatMap(({ to, body }) =>
+    body.type === 'RequestVoteRequest' && body.candidateId === id && body.term === termOf(candidate) ? to : [],
+  );
+  return isMajority(
+    configurationOf(server, world.options),
+    (voter) =>
+      voter === id ||
+      askedVoters.includes(voter) ||
+      (awaiting.includes(voter) && nodeOf(world, voter).status !== 'down'),
+  );
 }
 
 /**

@@ -3,14 +3,12 @@
  * applies. A rule report, in an event's `firedRules`, records that a rule of the protocol took effect or rejected
  * something.
  */
-import { configurationOf } from '#raft/core/configuration.ts';
-import { isMajority } from '#raft/core/quorum.ts';
 import type { RuleReport } from '#raft/core/reports.ts';
 import { step } from '#raft/index.ts';
 import { type Entry, lastConfigurationEntry } from '#raft/core/log.ts';
 import type { Message } from '#raft/core/messages.ts';
 import { joinLists, withItem } from '#raft/core/short-lists.ts';
-import type { Effect, Index, Input, ServerId, WriteId } from '#raft/core/types.ts';
+import type { Effect, Index, Input, ServerId, Term, WriteId } from '#raft/core/types.ts';
 import { checkServer } from '../checks/monitor.ts';
 import { closeRequest } from '../clients/connections.ts';
 import { issueWrite, sendMessage } from './disk.ts';
@@ -20,7 +18,7 @@ import type { DiskWrite, SimNode } from '../state/node.ts';
 import { leaseClock } from './server-clock.ts';
 import { voteRequestDelay, clearTimer, setTimer } from './timers.ts';
 import { CLIENT } from '../state/types.ts';
-import { isCut, type World } from '../state/world.ts';
+import { nodeOf, type World } from '../state/world.ts';
 
 /** Applying an entry can report client session rules. An event keeps those reports for at most this many entries. */
 const MAX_SESSION_REPORTS = 16;
@@ -30,9 +28,10 @@ export function stepServer(world: World, node: SimNode, input: Input): void {
     world.externalRaftStep === null
       ? step(node.server, input, world.options, leaseClock(world, node))
       : world.externalRaftStep(node, input, world);
-  const startsTerm = server.persistent.currentTerm > node.server.persistent.currentTerm;
+  if (server.persistent.currentTerm !== node.server.persistent.currentTerm) node.askedVoters = [];
   node.server = server;
-  if (startsTerm && server.volatile.role.name === 'candidate') node.lackedVoters = !canAskMajority(world, node);
+  if (input.type === 'message' && input.message.type === 'RequestVoteRequest')
+    noteAskedVoter(nodeOf(world, input.from), input.message.term, node.id);
   // If the log has a configuration entry, the quorum may change within this event, so check safety after each step.
   if (world.ghostState !== null && lastConfigurationEntry(server.persistent.log) !== null)
     checkServer(world, world.ghostState, node);
@@ -72,12 +71,9 @@ export function stepServer(world: World, node: SimNode, input: Input): void {
     compactServerLog(world, node, node.stateMachine);
 }
 
-/** A paused voter gets the request when it resumes. */
-const canAskMajority = (world: World, { id, server }: SimNode): boolean =>
-  isMajority(
-    configurationOf(server, world.options),
-    (voter) => world.nodes[voter - 1]?.status !== 'down' && !isCut(world, id, voter),
-  );
+function noteAskedVoter(candidate: SimNode, term: Term, voter: ServerId): void {
+  if (term === candidate.server.persistent.currentTerm) candidate.askedVoters = withItem(candidate.askedVoters, voter);
+}
 
 function reportFiredRules({ currentEvent }: World, reports: readonly RuleReport[]): void {
   currentEvent.firedRules = joinLists(currentEvent.firedRules, reports);

@@ -43,8 +43,8 @@ export interface SimNode {
   heartbeatDrawCount: number;
   minElectionDrawCount: number;
   stateMachine: StateMachine;
-  /** Whether too few voters were there to receive the requests when the server started its latest election. */
-  lackedVoters: boolean;
+  /** The servers that have received a RequestVote of its current term. */
+  askedVoters: readonly ServerId[];
   /** False until the server's first start, which is an event of its own. */
   hasBooted: boolean;
   /** The last event at this server. */
@@ -130,7 +130,7 @@ export function createNode(server: Server): SimNode {
     heartbeatDrawCount: 0,
     minElectionDrawCount: 0,
     stateMachine: EMPTY_STATE_MACHINE,
-    lackedVoters: false,
+    askedVoters: [],
     hasBooted: false,
     lastEventId: NO_EVENT,
   };

@@ -42,6 +42,14 @@ describe('rivals in one term', () => {
     expect(continued.texts.at(-1)).toContain('S2 timed out again, and this time it could reach a majority.');
   });
 
+  test.each([
+    ['crash', 'crash S3; crash S4; crash S5; run 20ms; restart S3'],
+    ['partition', 'partition S1 and S3 from S2 and S4 from S5; run 40ms; heal'],
+  ])('are no split vote if a %s keeps their requests from a majority', (_, steps) => {
+    expect(viewOf(story(`timeout S1; timeout S2; ${steps}`).history).splitVote).toBeNull();
+    expect(textOf(story(`timeout S1; timeout S2; ${steps}; elect S2`))).not.toMatch(/split vote/i);
+  });
+
   test('are a split vote if one of them could ask a majority', () =>
     expect(story('servers: 3; crash S3; isolate S1; timeout S1; heal; timeout S2; deliver S2 -> S1').title).toBe(
       'Split vote between S1 and S2',
@@ -142,6 +150,12 @@ describe('a removal', () => {
     expect(slides.at(-1)!.focus.labels).toEqual([{ server: 3, text: 'Not a voter' }]);
     expect(story(`${REMOVAL}; remove S3`).texts.at(-1)).toContain('The membership change is not committed yet.');
     expect(textOf(story(`${REMOVAL}; remove S3; replicate`))).not.toContain('not committed');
+  });
+
+  test('has an outcome even if its leader crashes', () => {
+    for (const ending of ['', '; elect S2'])
+      expect(story(`${REMOVAL}; remove S3; crash S1${ending}`).texts.at(-1)).toMatch(/change is not committed\.$/);
+    expect(textOf(story(`${REMOVAL}; remove S3; replicate; crash S1`))).not.toContain('not committed');
   });
 
   test('doesn’t need a server that has crashed after it stored the change', () => {

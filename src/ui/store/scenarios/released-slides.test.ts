@@ -74,6 +74,14 @@ describe('a link of version 1.5', () => {
   });
 });
 
+test('a link to a moment that has no slide opens the next slide, or the last', async () => {
+  const events = eventsOf((await read(`${UNMARKED_LINK}?slide=1`)).state().lesson!);
+  const openedAt = async (event: number) => placeOf(await read(`${UNMARKED_LINK}?slide=2&event=${event}`))[1];
+  expect(events).not.toContain(events[2]! - 1);
+  expect(await openedAt(events[2]! - 1)).toBe(events[2]);
+  expect(await openedAt(events.at(-1)! + 1)).toBe(events.at(-1));
+});
+
 describe('a plan', async () => {
   const linked = await loadLinkedPlan(TRIMMED_PLAN_LINK);
   assert(linked && 'plan' in linked);
@@ -116,6 +124,15 @@ describe('a plan', async () => {
     expect(item).toEqual({ ...whole, skippedSteps: ['event 56'] });
     expect((await resolve(item)).events).toEqual(resolved.events.filter((events) => events !== 56));
     expect(await revise(item, text, `${text}\nwrite x=5`)).toMatchObject({ skippedSteps: ['event 56'] });
+  });
+
+  test('that version 1.6 trimmed still skips a slide that is told differently now', async () => {
+    const steps = 'crash S3; crash S4; crash S5; timeout S1; timeout S2; restart S3; elect S2';
+    const text = `panels: turning points\n${steps.replaceAll('; ', '\n')}`;
+    expect((await resolve({ ...whole, text })).events).toEqual([11, 21, 23, 36]);
+    // The first was "Split vote between S1 and S2", and the second names no slide.
+    const skippedSteps = ['event 23', 'event 22'];
+    expect((await resolve({ ...whole, text, skippedSteps })).events).toEqual([11, 21, 36]);
   });
 
   test('stores the moment once a trimmed story asks for its turning points', async () => {

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { scaledCaseCount } from '#dev/testing/cases.ts';
 import { tellContinuation } from '#figures/story/slides/continuation-slide.ts';
 import { tellTurningPoints } from '#figures/story/slides/turning-slides.ts';
+import { textOf } from '#figures/testing/told-slides.ts';
 import { advance, endMoment, type History } from '#history/index.ts';
 import { type Demonstration, DEMONSTRATIONS, playInLive, playInSteps } from '#history/testing/demonstrations.ts';
 import type { Changes } from '#history/testing/steps.ts';
@@ -11,7 +12,7 @@ import { DISABLED_RULE_IDS } from '#raft/disabled-rules/index.ts';
 import { OPTIONS } from '#sim/index.ts';
 import { replay, subjectOf } from '#ui/testing/told-runs.ts';
 import { slideSourceOf } from '#workers/simulation/story-text/automatic-slides.ts';
-import { isUnjudged } from './testing/cause-oracle.ts';
+import { isUnjudged, isUnjudgedTitle } from './testing/cause-oracle.ts';
 import { falseContinuationSentences, falseSentences, isTrueTitleOf } from './testing/judged-slides.ts';
 
 function faultsOf(history: History): readonly string[] {
@@ -22,6 +23,8 @@ function faultsOf(history: History): readonly string[] {
   const faults = [
     ...falseSentences(history, slides, events, seen, history.end),
     ...(isTrueTitleOf(history, title, events) ? [] : [`the title “${title}”`]),
+    ...(isUnjudgedTitle(title) ? [`no claim judges the title “${title}”`] : []),
+    ...[title, ...slides.map(textOf)].filter((text) => /undefined|NaN|null|S0\b/.test(text)),
   ];
   if (continuation) {
     const recorded = endMoment(history);

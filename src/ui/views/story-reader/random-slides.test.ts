@@ -99,7 +99,7 @@ function omissions(
     ...events.flatMap((event) => {
       const deleted = deletedEntries(event);
       // A command can't name an entry if the same command takes its place.
-      const lookalike = deleted.find((entry) =>
+      const lookalikes = deleted.filter((entry) =>
         gainedEntries(event).some(
           (other) =>
             other.index === entry.index &&
@@ -107,14 +107,14 @@ function omissions(
             entryText(other) === entryText(entry),
         ),
       );
-      if (lookalike)
-        return [['deletion', entryText(lookalike), says(`deletes? entr[^.]*\\b${deleted[0]!.index}\\b`)] as const];
-      return deleted
-        .flatMap((entry) => writesIn(entryText(entry)))
-        .map(
-          (name) =>
-            ['deletion', name, says(`(delete|lose|remove)[^.]*(${name.replace('+', '\\+')}\\b|later writes)`)] as const,
-        );
+      return deleted.flatMap((entry) =>
+        writesIn(entryText(entry)).map((name) => {
+          const pattern = lookalikes.includes(entry)
+            ? `deletes? entr[^.]*\\b${deleted[0]!.index}\\b`
+            : `(delete|lose|remove)[^.]*(${name.replace('+', '\\+')}\\b|later writes)`;
+          return ['deletion', name, says(pattern)] as const;
+        }),
+      );
     }),
     ...(history.end.hasLostSafetyGuarantees ? [] : outdatedCandidates(events)).map(
       (id) => ['defeat', id, says(`because S${id}’s log is less up-to-date`)] as const,

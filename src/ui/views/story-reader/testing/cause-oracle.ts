@@ -3,7 +3,7 @@
  * it is said to affect, before the effect. Like that oracle, it reads only the events and the servers' states.
  */
 import { allVotersIn } from '#raft/core/configuration.ts';
-import { lastConfigurationEntry, lastIndex, lastTerm } from '#raft/core/log.ts';
+import { type Entry, lastConfigurationEntry, lastIndex, lastTerm } from '#raft/core/log.ts';
 import { isMajority } from '#raft/core/quorum.ts';
 import { isCommitted } from '#sim/analysis/commitment.ts';
 import { processNextEventDueBy } from '#sim/event-loop.ts';
@@ -31,7 +31,7 @@ import {
   type SlideEvidence,
   writesIn,
 } from '#ui/testing/slide-oracle.ts';
-import { isTrueTitle } from '#ui/testing/title-oracle.ts';
+import { isTrueTitle, TITLE_PATTERNS } from '#ui/testing/title-oracle.ts';
 
 export interface CauseEvidence extends SlideEvidence {
   /** The run's end for the last slide and the title, and otherwise the slide's world. */
@@ -66,17 +66,19 @@ function votesFor(ev: CauseEvidence, id: number, until = ev.world.events): reado
   return heardBy(id, grants, 'RequestVoteResponse');
 }
 
-/** Whether a candidate of the term could ask a majority for their votes. */
+/** Whether the requests of one of the term's candidates were lost to so few voters that a majority was left. */
 const couldHaveBeenWon = (ev: CauseEvidence, term: number): boolean =>
   ev.allEvents.some((start) => {
     if (!campaigns(start) || termOf(start.after) !== term) return false;
-    const world = ev.worldAfter(start.id);
-    const asked = world.nodes.filter(({ id, status }) => status !== 'down' && !isCut(world, start.server, id));
-    return hasMajority(
-      world,
-      start.server,
-      asked.map(({ id }) => id),
+    const requests = pastOf(ev).filter(
+      ({ envelope }) =>
+        envelope?.from === start.server && envelope.body.type === 'RequestVoteRequest' && envelope.body.term === term,
     );
+    const wasMissed = (voter: number): boolean => {
+      const own = requests.filter(({ envelope }) => envelope!.to === voter);
+      return own.length > 0 && own.every(({ lossReason }) => lossReason !== null);
+    };
+    return isMajority(configurationAt(ev.worldAfter(start.id), start.server), (voter) => !wasMissed(voter));
   });
 
 function rivalsOf({ world, headline }: CauseEvidence): readonly number[] {
@@ -158,11 +160,25 @@ const hasRuleOff = ({ world }: CauseEvidence): boolean => world.disabledRules.le
 
 const isLeaving = ({ world }: CauseEvidence, id: number): boolean => !configurationAt(world, id).voters.includes(id);
 
-const hasOpenChange = ({ latest }: CauseEvidence): boolean =>
-  latest.nodes.some(({ server }) => {
-    const entry = lastConfigurationEntry(server.persistent.log);
-    return roleOf(server) === 'leader' && entry !== null && !isCommitted(latest, entry);
-  });
+function openChangeAt(world: World, id: number): Entry | undefined {
+  const entry = lastConfigurationEntry(serverOf(world, id).persistent.log);
+  return entry && !isCommitted(world, entry) ? entry : undefined;
+}
+
+const leadersIn = (world: World): readonly number[] =>
+  world.nodes.flatMap(({ id, status, server }) => (status !== 'down' && roleOf(server) === 'leader' ? id : []));
+
+/** Whether none of these voters has the leader's change or can get it, and it has no majority without them. */
+function needsForChange(world: World, leader: number, missing: readonly number[]): boolean {
+  const entry = openChangeAt(world, leader);
+  const isOutOfReach = (id: number): boolean =>
+    !isUp(world, id) || isCut(world, leader, id) || isCut(world, id, leader);
+  return (
+    entry !== undefined &&
+    missing.every((id) => isOutOfReach(id) && !holdersOf(world, entry).includes(id)) &&
+    !isMajority(configurationAt(world, leader), (id) => !missing.includes(id))
+  );
+}
 
 /** Every one that matches a whole sentence must hold. */
 const CLAIMS: readonly Claim[] = [
@@ -390,19 +406,14 @@ const CLAIMS: readonly Claim[] = [
     'The client did not get a value after (\\d+) attempts?',
     ({ events }, count) => endedOperations(events).some(({ readMode, attempts }) => readMode && attempts === +count),
   ],
-  ['The membership change is not committed yet', hasOpenChange],
+  ['The membership change is not committed', ({ latest }) => latest.nodes.some(({ id }) => openChangeAt(latest, id))],
+  [
+    'The membership change is not committed yet',
+    ({ latest }) => leadersIn(latest).some((id) => openChangeAt(latest, id)),
+  ],
   [
     `The membership change is not committed, because .* needs (?:\\d+ of )?(${SERVERS}) for a majority`,
-    (ev, missing) =>
-      hasOpenChange(ev) &&
-      ev.latest.nodes.some(
-        ({ id }) =>
-          roleOf(serverOf(ev.latest, id)) === 'leader' &&
-          !isConnected(ev.latest, id) &&
-          idsIn(missing).every(
-            (voter) => !isUp(ev.latest, voter) || isCut(ev.latest, id, voter) || isCut(ev.latest, voter, id),
-          ),
-      ),
+    ({ latest }, missing) => leadersIn(latest).some((id) => needsForChange(latest, id, idsIn(missing))),
   ],
   [
     'This is too early, because S(\\d+)’s commitIndex has not reached entry (\\d+), .*',
@@ -471,3 +482,6 @@ export const isUnjudged = (sentence: string): boolean =>
   !SLIDE_PATTERNS.some((pattern) => pattern.test(sentence)) &&
   !CLAIM_PATTERNS.some((pattern) => pattern.test(`${sentence}. `)) &&
   !CLAIMS.some(([pattern]) => new RegExp(`^(?:${pattern})$`).test(sentence));
+
+export const isUnjudgedTitle = (title: string): boolean =>
+  isUnjudged(title) && !TITLE_PATTERNS.some((pattern) => pattern.test(title));
