@@ -62,6 +62,11 @@ test('a dropped history is checked and drawn, and a dropped scenario opens in th
     await expect(main).toContainText('Keys start with the value "0".');
   });
 
+  await test.step('a history without any result says that it shows nothing', async () => {
+    await dropFile(page, 'history.edn', '{:process 0, :type :invoke, :f :write, :value 1}');
+    await expect(main).toContainText('No operation completed, so this history shows nothing about the store.');
+  });
+
   await test.step('a misnamed field is reported with its line', async () => {
     await dropFile(page, 'history.json', CONCURRENT_PUTS.replace('result', 'value'));
     await expect(main).toContainText(/line 3: .*This operation has “value” but no “result”\./);

@@ -10,28 +10,55 @@ for (const [device, viewport, hasTouch] of [
   test.describe(`on a ${device}`, () => {
     test.use({ viewport, hasTouch });
 
-    test('the first suggestion leads from a paused cluster to a crash, a restart and Share', async ({ page }) => {
-      await speedUpClock(page);
+    test('the first suggestion leads from a paused cluster through each result to Break it', async ({ page }) => {
+      await speedUpClock(page, 8);
       const cluster = new ClusterPage(page);
       await cluster.open();
       const first = page.getByRole('group', { name: 'Try next' }).getByRole('button').first();
-      async function choose(name: string): Promise<void> {
+      async function choose(name: string | RegExp): Promise<void> {
         await expect(first).toHaveAccessibleName(name);
         await expect(first).toBeInViewport({ ratio: 1 });
         await (hasTouch ? first.tap() : first.click());
-        if (!hasTouch) await page.mouse.move(0, 0);
       }
+      // A heading passes too quickly to be polled for.
+      await page.evaluate(() => {
+        const seen = new Set<string>();
+        Object.assign(window, { seenHeadings: seen });
+        const heading = document.querySelector('[data-region="headline"]')!;
+        const options = { subtree: true, characterData: true, childList: true };
+        new MutationObserver(() => seen.add(heading.textContent)).observe(heading, options);
+      });
+      const expectHeading = (text: string | RegExp) =>
+        expect.poll(() => page.evaluate('[...seenHeadings].join("\\n")')).toMatch(text);
 
       await choose('Make S1 time out');
       await choose('Crash the leader');
       await expect(cluster.button('Undo crash S1')).toBeVisible();
       await expect(cluster.state).toHaveText(/is the leader of term 2/);
+      await choose('Write while S1 is down');
+      await expectHeading('x=1 is committed');
       await choose('Restart S1');
+      await expectHeading(/S1 catches up with S\d/);
       await expect(cluster.server(1)).toHaveAccessibleName(/follower/i);
       await cluster.pause();
       await expectAccessible(page);
       await choose('Share this run');
       await expect(page.getByRole('dialog', { name: /^Share/ })).toBeVisible();
+      await page.keyboard.press('Escape');
+      await choose('Isolate the follower S1');
+      await choose('Write while S1 is isolated');
+      await expectHeading('x=2 is committed');
+      await choose('Heal the network');
+      await expectHeading('steps down');
+      await choose(/^Crash the follower S\d$/);
+      await choose(/^Crash S\d too$/);
+      await choose(/^Crash S\d too, leaving no majority$/);
+      await choose(/^Write to S\d, which can’t commit$/);
+      await expectHeading('accepts x=3 but can’t commit it');
+      await choose(/^Restart/);
+      await expectHeading('x=3 is committed');
+      for (const name of [/^Restart/, /^Restart/, 'Turn off a rule in Break it']) await choose(name);
+      await expect(page.getByRole('heading', { name: 'Break it', level: 1 })).toBeVisible();
     });
   });
 

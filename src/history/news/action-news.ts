@@ -1,6 +1,4 @@
 /** Chooses the news of one action under the manual clock: a step, or a command outside of any step. */
-import { lastIndex, termAt } from '#raft/core/log.ts';
-import type { ServerId } from '#raft/core/types.ts';
 import { messageKind } from '#sim/network/message-kind.ts';
 import { EventMark, type SimEvent } from '#sim/state/types.ts';
 import type { World } from '#sim/state/world.ts';
@@ -10,11 +8,12 @@ import type { EventOutcome } from '../describe/outcome.ts';
 import type { History } from '../record/history.ts';
 import { eventById } from '../record/replay.ts';
 import { isLateVoteReply } from '../steps/elections.ts';
+import { catchUpNews } from './catch-ups.ts';
 import { defeatAsOf } from './defeats.ts';
-import { newsOfEvent, spanOf, topNewsAmong, withOtherNews } from './ranking.ts';
+import { newsOfEvent, topNewsAmong, withOtherNews } from './ranking.ts';
 import { repairIn } from './repairs.ts';
 import { writeAppendedIn } from './stuck-writes.ts';
-import type { CatchUp, EventNews } from './types.ts';
+import type { EventNews } from './types.ts';
 
 const MORE_THAN_HEARTBEATS = EventMark.append | EventMark.commit | EventMark.client | EventMark.ruleRejection;
 
@@ -105,38 +104,6 @@ function defeatNews(history: History, events: readonly SimEvent[]): EventNews | 
   if (!defeat) return null;
   const decisive = events.findLast((event) => newsOfEvent(history, event).defeat?.term === defeat.term);
   return { ...newsOfEvent(history, decisive ?? last), kind: 'defeat', defeat };
-}
-
-/** Returns the followers that stored entries or installed a snapshot in the events, as news of the last of them. */
-function catchUpNews(history: History, events: readonly SimEvent[]): EventNews | null {
-  const changes = events.filter(
-    ({ envelope, before, after, marks }) =>
-      envelope !== null &&
-      'leaderId' in envelope.body &&
-      after !== null &&
-      (marks & EventMark.truncate) === 0 &&
-      lastIndex(after.persistent.log) > lastIndex(before!.persistent.log),
-  );
-  const last = changes.at(-1);
-  if (last === undefined) return null;
-  const leader = last.envelope!.from;
-  const leaderEvent = events.findLast(({ server, after }) => server === leader && after !== null);
-  const leaderLog = (leaderEvent ?? eventById(history, last.envelope!.sendEventId)!).after!.persistent.log;
-  function catchUpOf(follower: ServerId): CatchUp {
-    const own = changes.filter(({ server }) => server === follower);
-    const { log } = own.at(-1)!.after!.persistent;
-    const snapshot = own.findLast(({ envelope }) => envelope!.body.type === 'InstallSnapshotRequest');
-    const snapshotIndex = snapshot?.after!.persistent.log.base.index ?? 0;
-    const firstIndex = Math.max(snapshotIndex, lastIndex(own[0]!.before!.persistent.log)) + 1;
-    return {
-      follower,
-      snapshotIndex,
-      stored: firstIndex > lastIndex(log) ? null : spanOf(log, firstIndex, lastIndex(log)),
-      isUpToDate: termAt(log, lastIndex(leaderLog)) === termAt(leaderLog, lastIndex(leaderLog)),
-    };
-  }
-  const followers = [...new Set(changes.map(({ server }) => server))].sort((a, b) => a - b);
-  return { ...newsOfEvent(history, last), sender: leader, catchUps: followers.map(catchUpOf) };
 }
 
 function announcementNews(history: History, events: readonly SimEvent[]): EventNews | null {

@@ -1,10 +1,14 @@
-import { expect, test } from 'vitest';
-import { messagesInFlight } from '#sim/index.ts';
+import { describe, expect, test } from 'vitest';
+import { lastIndex } from '#raft/core/log.ts';
+import { type CommandCall, messagesInFlight } from '#sim/index.ts';
+import { createOpeningRun } from '#sim/opening.ts';
+import { runWith } from '#sim/testing/fixtures.ts';
 import { MS } from '#sim/util/time.ts';
-import { advance, seek } from '../index.ts';
+import { advance, createHistory, type History, issueCommand, seek, stepEvent } from '../index.ts';
 import { eventById } from '../record/replay.ts';
 import { playScript, scriptedHistory } from '../testing/scripted-runs.ts';
 import { newsAt } from './present.ts';
+import type { EventNews } from './types.ts';
 
 test('a routine event is the news of its own moment, but not a message that a partition has just lost', () => {
   const history = scriptedHistory([100]);
@@ -16,4 +20,63 @@ test('a routine event is the news of its own moment, but not a message that a pa
   expect(newsAt(history)).toMatchObject({ isLatestNotable: false, top: { kind: 'fault' } });
   seek(history, sent);
   expect(newsAt(history)).toMatchObject({ isLatestNotable: true, latest: { kind: 'detail' } });
+});
+
+describe('in Live', () => {
+  /** Returns the news after each event of the next 200 ms, without repeats. */
+  function newsAfter(history: History, ...[name, args]: CommandCall): readonly EventNews[] {
+    issueCommand(history, name, args);
+    const tops = new Map<number, EventNews>();
+    for (const end = history.world.now + 200 * MS; stepEvent(history)!.at < end;) {
+      const top = newsAt(history).top!;
+      tops.set(top.row.id, top);
+    }
+    return [...tops.values()];
+  }
+  function clusterWithLeader(settings = {}): History {
+    const history = createHistory(runWith(settings, 5, 1));
+    advance(history, 400 * MS);
+    return history;
+  }
+  const WRITE: CommandCall = ['write', { op: 'set', key: 'x', value: '1', target: 1 }];
+
+  test.each([0, 1])('a server that is back catches up, with compactAfter %i', (compactAfter) => {
+    const history = clusterWithLeader({ compactAfter });
+    const catchUpsAfter = (...call: CommandCall) =>
+      newsAfter(history, ...call).flatMap(({ catchUps = [] }) => catchUps);
+    catchUpsAfter('crash', { server: 2 });
+    expect(catchUpsAfter(...WRITE)).toEqual([]);
+    expect(catchUpsAfter('restart', { server: 2 })).toMatchObject([{ follower: 2, isUpToDate: true }]);
+  });
+
+  test('a slow follower that was never away doesn’t', () => {
+    const history = clusterWithLeader();
+    newsAfter(history, 'healAll', {});
+    issueCommand(history, ...WRITE);
+    advance(history, history.world.now + 16 * MS);
+    const { id } = messagesInFlight(history.world).find(({ body, to }) => 'entries' in body && to === 2)!;
+    expect(newsAfter(history, 'drop', { message: id }).map(({ kind }) => kind)).not.toContain('catchUp');
+    expect(lastIndex(history.world.nodes[1]!.server.persistent.log)).toBe(2);
+  });
+
+  test('the user’s write is news just after an election, unless clients write by themselves', () => {
+    const kindsAfterWrite = (writeRate: number): readonly string[] => {
+      const history = createHistory(runWith({ writeRate, heartbeatInterval: 100 * MS }, 5, 1));
+      while (newsAt(history).top?.kind !== 'win') stepEvent(history);
+      const { at, server: target } = newsAt(history).top!.row;
+      return newsAfter(history, 'write', { op: 'set', key: 'x', value: '1', target })
+        .filter(({ row }) => row.at < at + 100 * MS)
+        .map(({ kind, committed }) => committed?.entries.at(-1)!.text ?? kind);
+    };
+    expect(kindsAfterWrite(0)).toEqual(['win', 'x=1']);
+    expect(kindsAfterWrite(1)).toEqual(['win']);
+  });
+
+  test('deleted entries stay visible only until the next command', () => {
+    const history = createHistory(createOpeningRun());
+    advance(history, 690 * MS);
+    expect(newsAt(history).deletions).toHaveLength(2);
+    issueCommand(history, ...WRITE);
+    expect(newsAt(history).deletions).toEqual([]);
+  });
 });

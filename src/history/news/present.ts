@@ -10,6 +10,7 @@ import { momentBefore } from '../record/navigation.ts';
 import { eventById, eventsFrom, worldAt } from '../record/replay.ts';
 import { isStepDown } from '../steps/news.ts';
 import { newsInDetail, newsOfAction } from './action-news.ts';
+import { catchUpAfterAbsence } from './catch-ups.ts';
 import { mayBeNews, NEWS_MARKS, newsOfEvent } from './ranking.ts';
 import { campaignIn, type Deletion, type EventNews, type News, NO_NEWS, outranks } from './types.ts';
 
@@ -63,10 +64,12 @@ function liveNews(history: History, last: SimEvent): RecentNews {
   const { heartbeatInterval, electionTimeoutMax } = history.world.settings;
   const top = lastNews(history);
   const duration = Math.max(heartbeatInterval, electionTimeoutMax);
+  // Deleted entries that outlast the next command would look like its result.
+  const lastCommandId = history.commandEventIds[history.world.nextCommandIndex - 1] ?? 0;
   const deletions: SimEvent[] = [];
   // The marks of a segment say whether it has a deletion, so this doesn't replay a long run.
   for (const event of markedEventsBack(history, EventMark.truncate)) {
-    if (event.at + duration <= last.at) break;
+    if (event.at + duration <= last.at || event.id < lastCommandId) break;
     deletions.unshift(event);
   }
   return {
@@ -79,15 +82,17 @@ function liveNews(history: History, last: SimEvent): RecentNews {
   };
 }
 
-/** Routine news doesn't replace more important news within one heartbeat interval. */
+/** Routine news doesn't replace more important news within one heartbeat interval, unless it is the user's commit. */
 function lastNews(history: History): EventNews | null {
   const { world } = history;
   let routine: EventNews | null = null;
   for (const event of markedEventsBack(history, NEWS_MARKS)) {
     if (routine && routine.row.at - event.at >= world.settings.heartbeatInterval) break;
-    if (!mayBeNews(history, event)) continue;
-    const news = newsOfEvent(history, event);
+    const catchUp = catchUpAfterAbsence(history, event);
+    if (!catchUp && !mayBeNews(history, event)) continue;
+    const news = catchUp ?? newsOfEvent(history, event);
     if (news.kind === 'detail' || news.committed?.entries.every(({ kind }) => kind === 'noop')) continue;
+    if (news.committed && world.settings.writeRate === 0) return news;
     if (news.kind !== 'routine' && !isFutileRetry(world, event, news)) return news;
     routine ??= { ...news, kind: 'routine' };
   }

@@ -35,7 +35,7 @@ const MAX_NAMED_ENTRIES = 12;
 /** The search for a candidate's rivals looks at this many changes of term or role. */
 const MAX_RIVAL_SEARCH = 120;
 
-const HEALING_COMMANDS: readonly CommandName[] = [
+export const HEALING_COMMANDS: readonly CommandName[] = [
   'restart',
   'resume',
   'healAll',

@@ -10,8 +10,9 @@ import type { Regrouping } from '../steps/regrouping.ts';
 import type { LostState } from '../steps/restart.ts';
 
 /**
- * The ranking of events, most important first. A `split` vote is a state, so no event has that kind. `routine` is a
- * commit, or a timeout that adds nothing to the ones before it. Every other event is a `detail`.
+ * The ranking of events, most important first. A `split` vote is a state, so no event has that kind. Only Live has a
+ * `catchUp`, for a server that is back. `routine` is a commit, or a timeout that adds nothing to the ones before it.
+ * Every other event is a `detail`.
  */
 const NEWS_KINDS = [
   'deletion',
@@ -22,6 +23,7 @@ const NEWS_KINDS = [
   'fault',
   'stuckWrite',
   'timeout',
+  'catchUp',
   'routine',
   'detail',
 ] as const;

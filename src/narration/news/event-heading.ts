@@ -20,13 +20,16 @@ export interface EventHeading {
   readonly why: string;
 }
 
+/** For a reader who has not met the no-op entry or commitIndex yet. */
+type NewsToTell = EventNews & { readonly isForNewcomer?: boolean };
+
 /** `reason` replaces the usual one, but not what else the line below has to name. */
-export function eventHeading(news: EventNews, basis: News['basis'], reason = ''): EventHeading {
+export function eventHeading(news: NewsToTell, basis: News['basis'], reason = ''): EventHeading {
   const { text, why } = mainHeading(news, basis);
   return { text, why: `${reason || why} ${otherNewsText(news, basis)}`.trim() };
 }
 
-function mainHeading(news: EventNews, basis: News['basis']): EventHeading {
+function mainHeading(news: NewsToTell, basis: News['basis']): EventHeading {
   const row = withEffectsOnly(news.row);
   const { headline, reason } = sentenceOf(row, 'unnamed');
   const usual = { text: plainText(headline), why: plainText(reason) };
@@ -56,7 +59,7 @@ function withEffectsOnly(row: EventRow): EventRow {
 const find = <What extends EventOutcome['what']>({ outcomes }: EventRow, what: What) =>
   outcomes.find((outcome): outcome is EventOutcomeOf<What> => outcome.what === what);
 
-function ownHeading(news: EventNews, basis: News['basis']): Partial<EventHeading> {
+function ownHeading(news: NewsToTell, basis: News['basis']): Partial<EventHeading> {
   const { kind, row, committed, repair, defeat, stuckWrite, read, catchUps } = news;
   if (defeat) {
     const { text, why } = defeatHeading(defeat);
@@ -71,7 +74,7 @@ function ownHeading(news: EventNews, basis: News['basis']): Partial<EventHeading
   if (kind === 'win') return winHeading(news);
   if (kind === 'stepDown') return stepDownHeading(news);
   if (repair?.stage === 'acknowledged') return acknowledgmentHeading(news, repair, basis);
-  if (committed) return basis === 'raft' ? commitHeading(row, committed) : {};
+  if (committed) return basis === 'raft' ? commitHeading(row, committed, news.isForNewcomer) : {};
   if (repair) return repairHeading(row, repair);
   const vote = find(row, 'votes');
   if (vote && !vote.isRepeat && basis === 'raft')
@@ -117,7 +120,7 @@ function deletionHeading(news: EventNews, basis: News['basis']): Partial<EventHe
   return basis === 'raft' ? { text, why: `${subject} never committed, and ${conflict}` } : { text };
 }
 
-function winHeading(news: EventNews): Partial<EventHeading> {
+function winHeading(news: NewsToTell): Partial<EventHeading> {
   const { row, lateVotes = 0 } = news;
   const { term, votes, voterCount, isJointConsensus } = find(row, 'becomesLeader')!;
   if (row.outcomes.some(isStepDown))
@@ -130,7 +133,8 @@ function winHeading(news: EventNews): Partial<EventHeading> {
       : lateVotes > 0
         ? `It gets ${votes + lateVotes} of ${voterCount} votes and needs ${votes}`
         : `${votes} of ${voterCount} votes are a majority`;
-  return { text, why: `${majority}, so it leads term ${term}${appendNoteFor(row) ? ' and appends a no-op' : ''}.` };
+  const noOp = appendNoteFor(row) && !news.isForNewcomer ? ' and appends a no-op' : '';
+  return { text, why: `${majority}, so it leads term ${term}${noOp}.` };
 }
 
 const lateReplyHeading = (
@@ -160,7 +164,7 @@ function stepDownHeading({ row, repair, previousTerm }: EventNews): Partial<Even
 }
 
 /** A picture shows an entry as committed before its leader knows, so the heading doesn't say that the leader commits it. */
-function commitHeading(row: EventRow, committed: CommittedSpan): EventHeading {
+function commitHeading(row: EventRow, committed: CommittedSpan, isForNewcomer = false): EventHeading {
   const { copies, voterCount, isJointConsensus, lastIndex } = find(row, 'commits')!;
   const holders = isJointConsensus
     ? 'Majorities of C_old and C_new have'
@@ -168,7 +172,9 @@ function commitHeading(row: EventRow, committed: CommittedSpan): EventHeading {
       ? 'The only voter has'
       : `${copies} of ${voterCount} voters have`;
   const text = committedText(committed);
-  const advance = `so S${row.server} advances commitIndex to ${lastIndex}.`;
+  const advance = isForNewcomer
+    ? `so S${row.server} confirms the write.`
+    : `so S${row.server} advances commitIndex to ${lastIndex}.`;
   return {
     text,
     why:

@@ -14,13 +14,19 @@ export interface Heading extends EventHeading {
   readonly context: string;
 }
 
-export type HeadingView = Omit<ClusterView, 'branch'> & { readonly headline: StateHeadline; readonly news: News };
+export interface HeadingView extends Omit<ClusterView, 'branch'> {
+  readonly headline: StateHeadline;
+  readonly news: News;
+  readonly isWelcomeOpen?: boolean;
+}
 
 /** `shown` is the event that the heading is about. Without one, it is about a split vote or the cluster's state. */
 export function headingOf(view: HeadingView, shown: EventNews | null): Heading {
   const { headline, news, splitVote } = view;
   if (shown !== null) {
-    const { text, why } = wordingOf(shown, news.basis);
+    const { text, why } = view.isWelcomeOpen
+      ? eventHeading({ ...shown, isForNewcomer: true }, news.basis)
+      : wordingOf(shown, news.basis);
     const context = splitVote ? headline.text : headline.summary;
     // The state says what the new replicas mean for the commit.
     if (shown.catchUps) return { context, text, why: `${why} ${headline.sentence}` };

@@ -227,10 +227,10 @@ describe('an election', () => {
 describe('a follower', () => {
   test('catches up by entries or by a snapshot', () => {
     expect(told(3, [...S3_BEHIND, replicate()])).toBe(
-      'S3 catches up with S1 | S3 stores x=1. Every server has stored every entry.',
+      'S3 catches up with S1 | S3 stores x=1. Every log matches the leader’s.',
     );
     expect(told(3, [...S3_BEHIND, { name: 'compact', args: { server: 1 } }, replicate()])).toBe(
-      'S3 catches up with S1 | S3 installs a snapshot up to index 2. Every server has stored every entry.',
+      'S3 catches up with S1 | S3 installs a snapshot up to index 2. Every log matches the leader’s.',
     );
   });
 

@@ -144,7 +144,7 @@ describe('the headline', () => {
       'S1 is the leader of term 1. Entry 2 is committed, but S1 doesn’t know it yet.',
     );
     const fullyReplicated = cluster(fiveServers(leader(1, 1, 2)), { logs: logs.map(() => '1 1') });
-    expect(headlineText(fullyReplicated)).toBe('S1 is the leader of term 1. Every server has stored every entry.');
+    expect(headlineText(fullyReplicated)).toBe('S1 is the leader of term 1. Every log matches the leader’s.');
     expect(headlineText(cluster(fiveServers(leader(1, 1, 2)), { logs }))).toBe(
       'S1 is the leader of term 1. S4 and S5 are behind the leader.',
     );
@@ -431,7 +431,7 @@ describe('the headline', () => {
     );
     // The snapshot has arrived, but the leader has not received the reply yet.
     expect(headlineFor(leaderSendingTo(3), fullLog, fullLog)).toBe(
-      'S1 is the leader of term 2. Every server has stored every entry.',
+      'S1 is the leader of term 2. Every log matches the leader’s.',
     );
   });
 

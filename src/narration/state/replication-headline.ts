@@ -86,6 +86,6 @@ function followersText(view: ClusterView, leader: ServerView): RichText {
   const stillWriting = memberViews.filter(({ durable }) => durable.lastIndexMatchingMemory < lastIndex);
   if (stillWriting.length > 0) return STATE_TEXT.writingToDisk(stillWriting.map((server) => server.id));
   return memberViews.length === view.serverCount
-    ? richText`Every server has stored every entry.`
-    : richText`Every member of the cluster has stored every entry.`;
+    ? richText`Every log matches the leader’s.`
+    : richText`Every member’s log matches the leader’s.`;
 }

@@ -4,7 +4,7 @@
  */
 import { hadRandomTimeouts, wasDueFirst } from '#history/testing/timer-oracle.ts';
 import { configurationOf } from '#raft/core/configuration.ts';
-import { entryAt, lastIndex, lastTerm, termAt } from '#raft/core/log.ts';
+import { entryAt, lastIndex, lastTerm, type Log, termAt } from '#raft/core/log.ts';
 import { isMajority } from '#raft/core/quorum.ts';
 import { type Leader, type Server, Vote } from '#raft/core/types.ts';
 import { isCommitted } from '#sim/analysis/commitment.ts';
@@ -346,6 +346,8 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   ],
 ];
 
+const haveSameEnd = (a: Log, b: Log): boolean => lastIndex(a) === lastIndex(b) && lastTerm(a) === lastTerm(b);
+
 type ServerCheck = (server: number, object: string, evidence: Evidence) => boolean;
 
 const sentenceAbout = (predicate: string): RegExp => new RegExp(String.raw`(?<=^|\. )(${SERVERS}) ${predicate}(?=\.)`);
@@ -366,9 +368,16 @@ const SERVER_CLAIMS: readonly (readonly [RegExp, ServerCheck])[] = [
   ],
   [
     sentenceAbout(String.raw`catch(?:es)? up with S(\d+)`),
-    (id, leader, { world }) => {
+    (id, leader, { world, events, allEvents }) => {
       const [own, leaders] = [id, Number(leader)].map((each) => world.nodes[each - 1]!.server.persistent.log);
-      return lastIndex(own!) === lastIndex(leaders!) && lastTerm(own!) === lastTerm(leaders!);
+      // In Live, the leader may have appended more since it sent its log.
+      const gotWholeLog = ({ server, envelope, before, after }: SimEvent): boolean =>
+        server === id &&
+        envelope?.from === Number(leader) &&
+        after !== null &&
+        !haveSameEnd(before!.persistent.log, after.persistent.log) &&
+        haveSameEnd(after.persistent.log, (allEvents[envelope.sendEventId]!.after ?? after).persistent.log);
+      return haveSameEnd(own!, leaders!) || (!world.isClockManual && events.some(gotWholeLog));
     },
   ],
   [

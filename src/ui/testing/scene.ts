@@ -326,6 +326,7 @@ export const sampleState: State = {
   characterShortcutsEnabled: true,
   announcementLevel: 'key',
   dialog: 'none',
+  hasOpenedShare: false,
   notices: [],
   undoLabel: 'partition',
   redoLabel: '',

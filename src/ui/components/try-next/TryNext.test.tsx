@@ -14,7 +14,9 @@ const serversWith = (leader: number, down = 0): State['servers'] =>
   );
 
 const HEALTHY = ['Crash the leader', 'Isolate the leader'];
-const OUTDATED = HEALTHY.map((label) => `${label} (no longer applies)`);
+const outdated = (label: string): string => `${label} (no longer applies)`;
+const OUTDATED = HEALTHY.map(outdated);
+const whileDown = (id: number): string[] => [`Write while S${id} is down`, `Restart S${id}`];
 
 function renderList(changes: Partial<State> = {}): void {
   onTestFinished(trackFocusInputDevice());
@@ -46,7 +48,7 @@ test('during an election, disables what no longer applies, and changes once ther
   update({ servers: serversWith(0, 1) });
   expect(names()).toEqual(OUTDATED);
   update({ servers: serversWith(2, 1) });
-  expect(names()).toEqual(['Restart S1', ...HEALTHY]);
+  expect(names()).toEqual([...whileDown(1), HEALTHY[0]]);
   update({ servers: serversWith(0, 2) });
   await userEvent.click(buttons()[0]!);
   expect(command).not.toHaveBeenCalled();
@@ -72,7 +74,7 @@ describe.each<[string, () => Promise<void>, () => Promise<void>]>([
     renderList({ servers: serversWith(1, 2) });
     await enter();
     update({ servers: serversWith(1) });
-    expect(names()).toEqual(['Restart S2 (no longer applies)', ...HEALTHY]);
+    expect(names()).toEqual([...whileDown(2).map(outdated), HEALTHY[0]]);
     await leave();
     expect(names()).toEqual(HEALTHY);
   });
@@ -81,7 +83,19 @@ describe.each<[string, () => Promise<void>, () => Promise<void>]>([
     renderList();
     await enter();
     update({ servers: serversWith(1, 2) });
-    expect(names()).toEqual([...HEALTHY, 'Restart S2']);
+    expect(names()).toEqual([...HEALTHY, whileDown(2)[0]]);
+  });
+
+  test('puts the next suggestion in the place that waited for a result', async () => {
+    renderList();
+    await enter();
+    const { run, currentTime: at } = useStore.getState();
+    const commands = [{ name: 'crash', args: { server: 1 }, at, eventsAtTime: 0 }] as const;
+    update({ servers: serversWith(0, 1), run: { ...run!, commands } });
+    expect(names()).toEqual(['Watch what happens', 'Restart S1', 'Share this run']);
+    expect(buttons()[0]).toHaveAttribute('aria-disabled', 'true');
+    update({ servers: serversWith(2, 1), messagesInFlight: [] });
+    expect(names()).toEqual([...whileDown(1), HEALTHY[0]]);
   });
 
   test('keeps its buttons if nothing fits', async () => {
@@ -98,7 +112,7 @@ test('stays while the focus moves within it', async () => {
   update({ servers: serversWith(1) });
   const [first, second] = buttons();
   fireEvent.focusOut(first!, { relatedTarget: second });
-  expect(names()).toEqual(['Restart S2 (no longer applies)', ...HEALTHY]);
+  expect(names()).toEqual([...whileDown(2).map(outdated), HEALTHY[0]]);
 });
 
 test('says so if nothing fits', () => {
@@ -114,7 +128,7 @@ test('the focus that a click leaves behind doesn’t hold the list', async () =>
   await userEvent.click(buttons()[0]!);
   await userEvent.unhover(buttons()[0]!);
   update({ servers: serversWith(1, 2) });
-  expect(names()).toEqual(['Restart S2', ...HEALTHY]);
+  expect(names()).toEqual([...whileDown(2), HEALTHY[0]]);
 });
 
 test('a double click crashes the current leader once', async () => {

@@ -5,6 +5,7 @@ import { type Entry, entryAt, lastIndex } from '#raft/core/log.ts';
 import { DISABLED_RULE_IDS } from '#raft/disabled-rules/index.ts';
 import { isOnMajority } from '#sim/analysis/commitment.ts';
 import { connectedLeaders } from '#sim/analysis/connectivity.ts';
+import { hasConnectedMajority } from '#sim/analysis/majority.ts';
 import {
   advanceTo,
   createWorld,
@@ -27,12 +28,12 @@ import { MS, SECOND } from '#sim/util/time.ts';
 import { type Suggestion, type SuggestionId, suggestionsFor, type TableSuggestion } from './suggestions.ts';
 
 /** `run` has later commands too if the user has gone back in time. */
-const suggestionsIn = (world: World, run: Run = world.run): readonly TableSuggestion[] =>
-  suggestionsFor({ ...pageViewOf(world, 10), eventCount: world.events, run });
+const suggestionsIn = (world: World, run: Run = world.run, page = {}): readonly TableSuggestion[] =>
+  suggestionsFor({ ...pageViewOf(world, 10), eventCount: world.events, run, hasOpenedShare: false, ...page });
 const labelsIn = (world: World, run?: Run): string[] => suggestionsIn(world, run).map(({ label }) => label);
 
 function execute(world: World, action: Suggestion['action']): void {
-  if (action !== 'share') expect(executeCommand(world, action.name, action.args).rejection).toBeNull();
+  if (typeof action !== 'string') expect(executeCommand(world, action.name, action.args).rejection).toBeNull();
 }
 
 function clusterAtStart(): World {
@@ -53,13 +54,25 @@ function clusterAfter(...commands: readonly TypedCommand[]): World {
 }
 
 const crash = (server: number): TypedCommand => ({ name: 'crash', args: { server } });
-const ISOLATE_S1: TypedCommand = { name: 'partition', args: { sides: [[1]] } };
+const restart = (server: number): TypedCommand => ({ name: 'restart', args: { server } });
+const isolate = (server: number): TypedCommand => ({ name: 'partition', args: { sides: [[server]] } });
+const WRITE: TypedCommand = { name: 'write', args: { target: 1, value: '1' } };
+const HEAL: TypedCommand = { name: 'healAll', args: {} };
 
 describe('the suggestions', () => {
   test.each<[string, TypedCommand[], string[]]>([
     ['a healthy leader', [], ['Crash the leader', 'Isolate the leader']],
-    ['a server that is down', [crash(2)], ['Restart S2', 'Crash the leader', 'Isolate the leader']],
-    ['two servers that are down', [crash(2), crash(3)], ['Restart S2', 'Crash S4 too', 'Crash the leader']],
+    ['a server that is down', [crash(2)], ['Write while S2 is down', 'Restart S2', 'Crash the leader']],
+    ['a write without it', [crash(2), WRITE], ['Restart S2', 'Crash the leader', 'Isolate the leader']],
+    ['a write before its crash', [WRITE, crash(2)], ['Write while S2 is down', 'Restart S2', 'Crash the leader']],
+    ['two servers that are down', [crash(2), WRITE, crash(3)], ['Restart S2', 'Crash S4 too', 'Crash the leader']],
+    ['a restart', [crash(2), restart(2)], ['Share this run', 'Crash the leader', 'Isolate the leader']],
+    ['an isolated follower', [isolate(2)], ['Write while S2 is isolated', 'Heal the network', 'Crash the leader']],
+    [
+      'a write at an isolated leader',
+      [isolate(1), WRITE],
+      ['Write while S1 is isolated', 'Heal the network', expect.stringMatching(/^Crash the leader S[2-5]$/)],
+    ],
     [
       'no majority',
       [crash(2), crash(3), crash(4)],
@@ -70,11 +83,7 @@ describe('the suggestions', () => {
       [2, 3, 4].map((from) => ({ name: 'cutOneWay', args: { from, to: 1 } })),
       ['Heal the network', 'Share this run'],
     ],
-    [
-      'a healed network',
-      [ISOLATE_S1, { name: 'healAll', args: {} }],
-      ['Crash the leader', 'Isolate the leader', 'Share this run'],
-    ],
+    ['a healed network', [isolate(1), HEAL], ['Crash the leader', 'Isolate the leader', 'Share this run']],
   ])('for %s', (_, commands, labels) => expect(labelsIn(clusterAfter(...commands)).slice(0, 3)).toEqual(labels));
 
   test('wait until the servers have started', () => expect(labelsIn(createWorld(defaultRun(1)))).toEqual([]));
@@ -87,20 +96,77 @@ describe('the suggestions', () => {
     expect(labelsIn(clusterAfter(), run)).toEqual(['Crash the leader', 'Isolate the leader']);
   });
 
-  test.each<[string, () => World, unknown[]]>([
-    ['the start of a run', clusterAtStart, ['timeOut']],
-    ['a healthy cluster', () => clusterAfter(), []],
-    ['a partition', () => clusterAfter(ISOLATE_S1), ['write', 'heal']],
-  ])('lead from %s to a crash, a restart and Share, if the first one is always chosen', (_, create, start) => {
-    const world = create();
-    const ids = Array.from({ length: start.length + 3 }, () => {
-      const { id, action } = suggestionsIn(world)[0]!;
-      execute(world, action);
-      advanceTo(world, world.now + SECOND);
-      return id;
-    });
-    expect(ids).toEqual([...start, 'crashLeader', 'restart', 'shareRecovery']);
+  test('count what the user has done by hand, and forget what Undo has taken back', () => {
+    const commands = [crash(2), restart(2), isolate(3), HEAL];
+    const firstAfter = (count: number): string => {
+      const world = clusterAfter(...commands.slice(0, count));
+      return suggestionsIn(world, world.run, { hasOpenedShare: true })[0]!.id;
+    };
+    expect([2, 3, 4].map(firstAfter)).toEqual(['isolateFollower', 'writeWhileIsolated', 'loseMajority']);
   });
+
+  test.each<[string, TypedCommand[], TypedCommand, string]>([
+    ['an election', [], crash(1), 'restart'],
+    ['a commit', [crash(2)], WRITE, 'restart'],
+    ['a catch-up', [crash(2), WRITE], restart(2), 'shareRecovery'],
+    ['the timeout of an isolated server', [], isolate(2), 'heal'],
+    ['the return of a higher term', [isolate(2), WRITE], HEAL, 'share'],
+  ])('wait for %s while the run plays, and still offer the rest', (_, earlier, command, other) => {
+    const world = clusterAfter(...earlier);
+    const idsIn = (playing: boolean) => suggestionsIn(world, world.run, { playing }).map(({ id }) => id);
+    execute(world, command);
+    advanceTo(world, world.now + MS);
+    expect(idsIn(true)).toEqual(['watch', ...idsIn(false)]);
+    expect(idsIn(false)).toContain(other);
+    advanceTo(world, world.now + SECOND);
+    expect(idsIn(true)).not.toContain('watch');
+  });
+});
+
+/** Chooses the first suggestion as soon as it is offered, up to the way onward. */
+function walk(world: World): readonly string[] {
+  const ids: string[] = [];
+  while (ids.at(-1) !== 'onward' && ids.length < 30 && world.now < 60 * SECOND) {
+    const page = { playing: world.now > 0, hasOpenedShare: ids.includes('shareRecovery') };
+    const [first] = suggestionsIn(world, world.run, page);
+    if (first && first.id !== 'watch') {
+      ids.push(first.id);
+      execute(world, first.action);
+      const later = suggestionsIn(world, world.run, page).map(({ id }) => id);
+      if (first.id === 'onward') expect(later).toEqual(['onward', 'crashLeader', 'isolateLeader', 'share']);
+    }
+    advanceTo(world, world.now + 10 * MS);
+  }
+  return ids;
+}
+
+describe('always choosing the first suggestion', () => {
+  const create = (seed: number, servers: number, options = {}): World => {
+    const run = defaultRun(seed, servers);
+    const world = createWorld({ ...run, options: { ...run.options, ...options } });
+    advanceTo(world, SECOND);
+    return world;
+  };
+
+  test.each([3, 5, 7])('goes through each experiment once with %i servers, and ends at Break it', (servers) => {
+    const majority = (servers + 1) / 2;
+    for (const seed of [1, 2, 3, 4])
+      expect(walk(create(seed, servers, { preVote: seed === 4 }))).toEqual([
+        ...['crashLeader', 'writeWhileDown', 'restart', 'shareRecovery'],
+        ...['isolateFollower', 'writeWhileIsolated', 'heal'],
+        ...[...Array(majority).fill('loseMajority'), 'write', ...Array(majority).fill('restart')],
+        'onward',
+      ]);
+  });
+
+  test.each<[string, () => World]>([
+    ['a run that is paused at its start', clusterAtStart],
+    ['an isolated leader', () => clusterAfter(isolate(1))],
+    ['two servers', () => create(1, 2)],
+    ['four servers', () => create(1, 4)],
+    ['CheckQuorum', () => create(1, 5, { checkQuorum: true })],
+    ['a leader that needs everyone', () => create(1, 5, { disabledRules: ['needsEveryone'] })],
+  ])('ends at Break it for %s too', (_, start) => expect(walk(start()).at(-1)).toBe('onward'));
 });
 
 interface Trial {
@@ -125,6 +191,11 @@ function subjectOf({ label, before }: Trial): number {
 function expectStatusChange(trial: Trial, from: SimNode['status'], to: SimNode['status']): void {
   expect([trial.before, trial.after].map((world) => nodeOf(world, subjectOf(trial)).status)).toEqual([from, to]);
 }
+
+const expectIsolated = (world: World, id: number): void =>
+  expect(world.nodes.filter((peer) => !isCut(world, id, peer.id) || !isCut(world, peer.id, id))).toEqual([
+    nodeOf(world, id),
+  ]);
 
 const expectSomethingToTell = ({ run }: Trial): void => expect(run.commands).not.toEqual([]);
 
@@ -156,7 +227,22 @@ function expectNoCommit(trial: Trial): void {
 
 /** What each label claims, in the simulator's terms. */
 const CLAIMS: Readonly<Record<SuggestionId, (trial: Trial) => void>> = {
+  watch: ({ run }) => expect(run.commands).not.toEqual([]),
   write: expectNoCommit,
+  writeWhileDown: (trial) => expect(nodeOf(trial.before, subjectOf(trial)).status).toBe('down'),
+  writeWhileIsolated: (trial) => expectIsolated(trial.before, subjectOf(trial)),
+  isolateFollower(trial) {
+    expect(nodeOf(trial.before, subjectOf(trial)).server.volatile.role.name).toBe('follower');
+    expectIsolated(trial.after, subjectOf(trial));
+  },
+  loseMajority(trial) {
+    const { label, before, after } = trial;
+    expectStatusChange(trial, 'up', 'down');
+    expect(nodeOf(before, subjectOf(trial)).server.volatile.role.name).toBe('follower');
+    expect(before.nodes.some(({ status }) => status === 'down')).toBe(label.includes(' too'));
+    expect(hasConnectedMajority(after)).toBe(!label.endsWith('leaving no majority'));
+  },
+  onward: ({ before }) => expect(connectedLeaders(before)).not.toEqual([]),
   restart: (trial) => expectStatusChange(trial, 'down', 'up'),
   resume: (trial) => expectStatusChange(trial, 'paused', 'up'),
   heal: ({ after }) => expect(executeCommand(after, 'healAll', {}).rejection).toMatchObject({ reason: 'nothingIsCut' }),
@@ -188,8 +274,8 @@ const CLAIMS: Readonly<Record<SuggestionId, (trial: Trial) => void>> = {
 
 test('in random states, every suggestion is accepted and its label is true', { tags: ['slow'] }, () => {
   const reached = new Set<string>();
-  function check(before: World, run: Run, place: string): readonly TableSuggestion[] {
-    const suggestions = suggestionsIn(before, run);
+  function check(before: World, run: Run, place: string, page = {}): readonly TableSuggestion[] {
+    const suggestions = suggestionsIn(before, run, page);
     for (const { id, label, action } of suggestions) {
       reached.add(id);
       const after = forkWorld(before);
@@ -217,9 +303,11 @@ test('in random states, every suggestion is accepted and its label is true', { t
     // Random faults rarely leave a bare majority, but the suggestions themselves do.
     const random = createRandomSource(seed);
     const world = pickRandom(states, random);
-    for (let step = 0; step < 8; step++) {
-      const suggestions = check(world, world.run, `seed ${seed}, step ${step}`);
-      if (suggestions.length > 0) execute(world, pickRandom(suggestions, random).action);
+    for (let step = 0; step < 20; step++) {
+      const page = { playing: step % 4 === 3, hasOpenedShare: step > 8 };
+      const suggestions = check(world, world.run, `seed ${seed}, step ${step}`, page);
+      // Only the first ones lead to the later experiments.
+      if (suggestions.length > 0) execute(world, (step < 8 ? pickRandom(suggestions, random) : suggestions[0]!).action);
       advanceTo(world, world.now + random(600 * MS));
     }
   }

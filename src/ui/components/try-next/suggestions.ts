@@ -1,48 +1,91 @@
 /** The table of Try next: the actions that fit a state of the cluster. */
-import { canWin, hasWorkingLeader, leaderOf, whyLeaderIsIsolated } from '#narration/state/cluster-status.ts';
-import { configurationKnownTo, type ServerView, serversOf } from '#narration/state/cluster-view.ts';
+import { canWin } from '#narration/state/cluster-status.ts';
+import { type ServerView, serversOf } from '#narration/state/cluster-view.ts';
 import type { TypedCommand } from '#sim/index.ts';
 import type { RunCommand } from '#sim/state/types.ts';
-import type { State } from '#ui/store/index.ts';
+import { deepEqual } from '#sim/util/deep-equal.ts';
 import { userCommandsOf } from '#ui/store/run/user-commands.ts';
 import { findCommand, selectHasLinkFault } from '../commands/command-state.ts';
 import { selectNextWriteValue } from '../commands/leader-actions.ts';
 import { isolationAction } from '../selection-actions/common-actions.ts';
-import { isStaleLeader } from '#narration/state/stale-leader.ts';
+import {
+  acceptsWrites,
+  awaitsResult,
+  findHealthyLeader,
+  hasFault,
+  isLeaderThatCannotCommit,
+  isNeededForQuorum,
+  type SuggestionState,
+  votersOf,
+} from './cluster-state.ts';
+import { type Experiment, experimentsIn } from './experiments.ts';
 import { suggestionText } from './text.ts';
-
-export const SUGGESTION_FIELDS = [
-  'run',
-  'currentTime',
-  'eventCount',
-  'playing',
-  'servers',
-  'serverCount',
-  'membership',
-  'network',
-  'logs',
-  'disabledRules',
-] as const;
-export type SuggestionState = Pick<State, (typeof SUGGESTION_FIELDS)[number]>;
 
 export interface Suggestion {
   readonly label: string;
-  readonly action: TypedCommand | 'share';
+  /** `none` only holds the first place while a result is on its way. */
+  readonly action: TypedCommand | 'share' | 'breakIt' | 'none';
 }
 
+interface Situation extends SuggestionState {
+  /** The user's own, up to the present. */
+  readonly commands: readonly RunCommand[];
+  readonly tried: ReadonlySet<Experiment>;
+  /** Undefined unless it can commit, and is not stale. */
+  readonly leader: ServerView | undefined;
+}
+
+type Row = (situation: Situation) => Suggestion | undefined;
+
 const SHARE: Suggestion = { label: suggestionText.share, action: 'share' };
+/** A result that takes more maximum election timeouts than this may never come. */
+const TIMEOUTS_TO_WATCH = 4;
+
+/** What comes after the first crash and restart. Only the first one that fits is offered. */
+const LATER_STAGES = {
+  shareRecovery: (state) => (hasFault(state) || state.hasOpenedShare ? undefined : SHARE),
+  isolateFollower(state) {
+    const server = !hasFault(state) && !state.tried.has('isolate') && findSpareFollower(state);
+    return server ? isolationOf(state, server, suggestionText.follower(server.id)) : undefined;
+  },
+  loseMajority(state) {
+    const { leader, tried, disabledRules } = state;
+    if (!leader || !tried.has('isolate') || tried.has('loseMajority')) return undefined;
+    const server = !selectHasLinkFault(state) && disabledRules.length === 0 && findRunningFollower(state);
+    if (!server) return undefined;
+    const isFirst = serversOf(state).every(({ status }) => status !== 'down');
+    const crash = isFirst
+      ? suggestionText.crash(suggestionText.follower(server.id))
+      : suggestionText.crashToo(server.id);
+    const isLast = isNeededForQuorum(state, server, leader);
+    return commandFor(server, 'crash', isLast ? suggestionText.endsMajority(crash) : crash);
+  },
+  onward: (state) => (hasFault(state) ? undefined : { label: suggestionText.breakIt, action: 'breakIt' }),
+} satisfies Record<string, Row>;
 
 /**
- * In the order in which they are offered. Repairs precede faults, so that always choosing the first suggestion crashes
- * the leader, restarts it and shares the run.
+ * In the order in which they are offered. An experiment precedes the repair of the fault that it needs, and a repair
+ * precedes a new fault. So always choosing the first suggestion goes through each experiment once, and ends at Break it.
  */
 const TABLE = {
+  watch(state) {
+    const { commands, currentTime, playing, network } = state;
+    const end = (commands.at(-1)?.at ?? -Infinity) + TIMEOUTS_TO_WATCH * network.settings.electionTimeoutMax;
+    return playing && currentTime < end && awaitsResult(state)
+      ? { label: suggestionText.watch, action: 'none' }
+      : undefined;
+  },
   write(state) {
     const leader = serversOf(state).find((server) => isLeaderThatCannotCommit(state, server));
-    if (!leader || pastUserCommands(state).at(-1)?.name === 'write') return undefined;
-    const args = { target: leader.id, value: selectNextWriteValue(state) };
-    return { label: suggestionText.write(leader.id), action: { name: 'write', args } };
+    if (!leader || state.commands.findLast(isWriteOrFault)?.name === 'write') return undefined;
+    return writeAt(state, leader, suggestionText.write(leader.id));
   },
+  writeWhileDown: (state) => writeWithout(state, 'writeWhileDown', ({ status }) => status === 'down'),
+  writeWhileIsolated: (state) =>
+    writeWithout(state, 'writeWhileIsolated', ({ id }) =>
+      state.network.sides.some((side) => side.length === 1 && side[0] === id),
+    ),
+  ...LATER_STAGES,
   restart(state) {
     const server = serversOf(state).find(({ status }) => status === 'down');
     return server && commandFor(server, 'restart', suggestionText.restart(server.id));
@@ -54,25 +97,15 @@ const TABLE = {
   heal: (state) =>
     selectHasLinkFault(state) ? { label: suggestionText.heal, action: { name: 'healAll', args: {} } } : undefined,
   crashToo(state) {
-    const leader = findHealthyLeader(state);
-    if (!leader || !serversOf(state).some(({ status }) => status === 'down')) return undefined;
+    const { leader, tried } = state;
+    if (!leader || tried.has('loseMajority') || !serversOf(state).some(({ status }) => status === 'down'))
+      return undefined;
     const server = serversOf(state).find((other) => other !== leader && isNeededForQuorum(state, other, leader));
     return server && commandFor(server, 'crash', suggestionText.crashToo(server.id));
   },
-  shareRecovery: (state) =>
-    !hasFault(state) && pastUserCommands(state).some(({ name }) => name === 'restart') ? SHARE : undefined,
-  crashLeader(state) {
-    const leader = findHealthyLeader(state);
-    return leader && commandFor(leader, 'crash', suggestionText.crash(nameOfLeader(state, leader)));
-  },
-  isolateLeader(state) {
-    const leader = findHealthyLeader(state);
-    if (!leader) return undefined;
-    const { id, detail, disabledReason, effect } = isolationAction(leader.id, state);
-    // A detail warns of a side effect, which the label doesn't mention.
-    if (id !== 'isolate' || detail || disabledReason || effect.kind !== 'commands') return undefined;
-    return { label: suggestionText.isolate(nameOfLeader(state, leader)), action: effect.commands[0]! };
-  },
+  crashLeader: (state) =>
+    state.leader && commandFor(state.leader, 'crash', suggestionText.crash(nameOfLeader(state, state.leader))),
+  isolateLeader: (state) => state.leader && isolationOf(state, state.leader, nameOfLeader(state, state.leader)),
   // A run that is paused before its first election would otherwise have no suggestion.
   timeOut(state) {
     const servers = serversOf(state);
@@ -82,26 +115,29 @@ const TABLE = {
     const server = servers.find((follower) => canWin(state, follower));
     return server && commandFor(server, 'timeout', suggestionText.timeOut(server.id));
   },
-  share: (state) =>
-    pastUserCommands(state).some(({ name }) => name === 'write' || findCommand(name)?.isFault) ? SHARE : undefined,
-} satisfies Record<string, (state: SuggestionState) => Suggestion | undefined>;
+  share: ({ commands }) => (commands.some(isWriteOrFault) ? SHARE : undefined),
+} satisfies Record<string, Row>;
 
 export type SuggestionId = keyof typeof TABLE;
 
 export type TableSuggestion = Suggestion & { readonly id: SuggestionId };
 
-/** Returns every suggestion that fits the state, best first. Their labels differ. */
-export const suggestionsFor = (state: SuggestionState): readonly TableSuggestion[] =>
-  (Object.keys(TABLE) as SuggestionId[])
-    .flatMap((id) => {
-      const suggestion = TABLE[id](state);
-      return suggestion ? [{ ...suggestion, id }] : [];
-    })
-    .filter(({ label }, i, all) => all.findIndex((other) => other.label === label) === i);
+/** Returns every suggestion that fits the state, best first. Their actions differ. */
+export function suggestionsFor(state: SuggestionState): readonly TableSuggestion[] {
+  const commands = userCommandsOf(state.run).filter(({ at }) => at <= state.currentTime);
+  const tried = experimentsIn(commands, state.membership.current.voters);
+  const situation = { ...state, commands, tried, leader: findHealthyLeader(state) };
+  const fitting = (Object.keys(TABLE) as SuggestionId[]).flatMap((id) => {
+    const suggestion = TABLE[id](situation);
+    return suggestion ? [{ ...suggestion, id }] : [];
+  });
+  const stage = tried.has('restart') && situation.leader && fitting.find(({ id }) => id in LATER_STAGES);
+  return fitting
+    .filter((suggestion) => !(suggestion.id in LATER_STAGES) || suggestion === stage)
+    .filter(({ action }, i, all) => all.findIndex((other) => deepEqual(other.action, action)) === i);
+}
 
-/** Whether no election is due: either a leader can commit, or no server can win. */
-export const hasSettled = (state: SuggestionState): boolean =>
-  hasWorkingLeader(state) || !serversOf(state).some((server) => server.status === 'up' && canWin(state, server));
+const isWriteOrFault = ({ name }: RunCommand): boolean => name === 'write' || findCommand(name)?.isFault === true;
 
 const commandFor = (
   { id }: ServerView,
@@ -112,15 +148,36 @@ const commandFor = (
   action: { name, args: { server: id } },
 });
 
-const pastUserCommands = ({ run, currentTime }: SuggestionState): readonly RunCommand[] =>
-  userCommandsOf(run).filter(({ at }) => at <= currentTime);
+const writeAt = (state: Situation, leader: ServerView, label: string): Suggestion => ({
+  label,
+  action: { name: 'write', args: { target: leader.id, value: selectNextWriteValue(state) } },
+});
 
-const hasFault = (state: SuggestionState): boolean =>
-  selectHasLinkFault(state) || serversOf(state).some(({ status }) => status !== 'up');
+function writeWithout(
+  state: Situation,
+  experiment: 'writeWhileDown' | 'writeWhileIsolated',
+  isAway: (server: ServerView) => boolean,
+): Suggestion | undefined {
+  const { leader, tried } = state;
+  if (!leader || tried.has(experiment) || !acceptsWrites(state, leader)) return undefined;
+  const away = votersOf(state, leader).find((server) => server !== leader && isAway(server));
+  return away && writeAt(state, leader, suggestionText[experiment](away.id));
+}
 
-function findHealthyLeader(state: SuggestionState): ServerView | undefined {
-  const leader = leaderOf(state);
-  return leader && hasWorkingLeader(state) && !isStaleLeader(state.servers[leader.id]!, state) ? leader : undefined;
+function isolationOf(state: Situation, server: ServerView, name: string): Suggestion | undefined {
+  const { id, detail, disabledReason, effect } = isolationAction(server.id, state);
+  // A detail warns of a side effect, which the label doesn't mention.
+  if (id !== 'isolate' || detail || disabledReason || effect.kind !== 'commands') return undefined;
+  return { label: suggestionText.isolate(name), action: effect.commands[0]! };
+}
+
+const findRunningFollower = (state: Situation): ServerView | undefined =>
+  state.leader && votersOf(state, state.leader).find(({ status, role }) => status === 'up' && role === 'follower');
+
+/** The leader can commit without it. */
+function findSpareFollower(state: Situation): ServerView | undefined {
+  const server = findRunningFollower(state);
+  return server && !isNeededForQuorum(state, server, state.leader!) ? server : undefined;
 }
 
 /** Names the server too if another one also claims to be the leader. */
@@ -128,25 +185,3 @@ const nameOfLeader = (state: SuggestionState, leader: ServerView): string =>
   serversOf(state).some((other) => other !== leader && other.role === 'leader' && other.status !== 'down')
     ? suggestionText.namedLeader(leader.id)
     : suggestionText.leader;
-
-/** Whether, without this server, the leader can't commit and no other server can win an election. */
-function isNeededForQuorum(state: SuggestionState, { id, status }: ServerView, leader: ServerView): boolean {
-  const after = { ...state, servers: state.servers.with(id, { ...state.servers[id]!, status: 'down' }) };
-  return status === 'up' && whyLeaderIsIsolated(after, leader) !== '' && hasSettled(after) && !hasWorkingLeader(after);
-}
-
-/**
- * Whether a write would reach this leader, but neither a majority nor the quorum that a disabled rule asks for. Losing
- * only the replies is not enough, because an entry is committed once a majority stores it.
- */
-function isLeaderThatCannotCommit(state: SuggestionState, server: ServerView): boolean {
-  const { id, status, role, transferee, commitIndex } = server;
-  if (status !== 'up' || role !== 'leader' || transferee || state.network.clients[0]?.cutFrom?.includes(id))
-    return false;
-  // The next configuration may have a majority that the leader reaches.
-  const { index, configuration } = configurationKnownTo(state, id);
-  if (index > commitIndex || configuration.outgoing.length > 0 || state.membership.pendingChange !== null) return false;
-  return [state, { ...state, disabledRules: [] }].every(
-    (view) => whyLeaderIsIsolated(view, server) === 'cannotReachMajority',
-  );
-}

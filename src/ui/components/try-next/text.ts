@@ -9,8 +9,13 @@ export const tryNextText = {
 export const suggestionText = {
   leader: 'the leader',
   namedLeader: (server: number) => `the leader S${server}`,
-  crash: (leader: string) => `Crash ${leader}`,
-  isolate: (leader: string) => `Isolate ${leader}`,
+  follower: (server: number) => `the follower S${server}`,
+  watch: 'Watch what happens',
+  crash: (server: string) => `Crash ${server}`,
+  endsMajority: (crash: string) => `${crash}, leaving no majority`,
+  isolate: (server: string) => `Isolate ${server}`,
+  writeWhileDown: (server: number) => `Write while S${server} is down`,
+  writeWhileIsolated: (server: number) => `Write while S${server} is isolated`,
   write: (server: number) => `Write to S${server}, which can’t commit`,
   restart: (server: number) => `Restart S${server}`,
   resume: (server: number) => `Resume S${server}`,
@@ -18,4 +23,5 @@ export const suggestionText = {
   crashToo: (server: number) => `Crash S${server} too`,
   timeOut: (server: number) => `Make S${server} time out`,
   share: 'Share this run',
+  breakIt: 'Turn off a rule in Break it',
 } as const;

@@ -114,6 +114,8 @@ export interface ViewState {
     | 'membershipChange'
     | 'quorumTally'
     | 'splitView';
+  /** Since the page was loaded. */
+  readonly hasOpenedShare: boolean;
 }
 
 /** A query for the model checker. `start` defaults to the current moment, and `next` asks what could happen next. */
@@ -186,4 +188,5 @@ export const initialViewState: ViewState = {
   characterShortcutsEnabled: true,
   announcementLevel: 'key',
   dialog: 'none',
+  hasOpenedShare: false,
 };

@@ -104,7 +104,8 @@ export function createView({ getState, setState }: SliceStore<ViewState>) {
     setReducedMotion: (reducedMotion: boolean): void => setState({ reducedMotion }),
     setCharacterShortcutsEnabled: (characterShortcutsEnabled: boolean): void => setState({ characterShortcutsEnabled }),
     setAnnouncementLevel: (announcementLevel: ViewState['announcementLevel']): void => setState({ announcementLevel }),
-    openDialog: (dialog: ViewState['dialog']): void => setState({ dialog }),
+    openDialog: (dialog: ViewState['dialog']): void =>
+      setState({ dialog, ...(dialog === 'share' && { hasOpenedShare: true }) }),
     /** Sets the last log index that is shown, or `FOLLOW_LOG_END`. */
     setLastVisibleLogIndex(index: number): void {
       lastVisibleLogIndex = Math.max(0, Math.floor(index));

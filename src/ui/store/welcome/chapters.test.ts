@@ -107,9 +107,11 @@ test(
   async () => {
     const { state, advanceUntil, environment } = await startTestStore((fake) => (fake.hasVisited = false));
     const shown: { chapter: number; text: string; from: number; to: number }[] = [];
+    const sentences = new Set<string>();
     const duration = await advanceUntil((current) => {
       const chapter = CHAPTERS.indexOf(chapterAt(current.currentTime));
-      const { text } = headingOf(current, selectLiveNews(current));
+      const { text, why } = headingOf(current, selectLiveNews(current));
+      sentences.add(text).add(why);
       if (shown.at(-1)?.text !== text || shown.at(-1)!.chapter !== chapter)
         shown.push({ chapter, text, from: environment.now, to: 0 });
       shown.at(-1)!.to = environment.now;
@@ -131,6 +133,8 @@ test(
         '5: S1 steps down and deletes x=2',
       ]),
     );
+    expect([...sentences].filter((sentence) => /no-op|commitIndex/.test(sentence))).toEqual([]);
+    expect(sentences).toContain('3 of 5 voters have acknowledged it, so S1 confirms the write.');
     expect(shown.find(({ text }) => text.includes('times out'))!.from).toBeLessThan(3000);
     expect(duration).toBeLessThan(50_000);
     expect([state().isWelcomeOpen, state().playing, state().announcements.polite]).toEqual([true, true, '']);

@@ -24,6 +24,8 @@ const LEGEND_ITEMS = [
 ];
 export type LegendItem = (typeof LEGEND_ITEMS)[number];
 
+const UNUSED_IN_OPENING: readonly LegendItem[] = ['commitIndex', 'applied'];
+
 /** The text of a narrow cell whose entry registers a client session. */
 const SHORT_REGISTER_COMMAND = 'reg';
 
@@ -66,6 +68,7 @@ const selectRowSymbolsInView =
 
 export function useLegend(source: LegendSource): readonly LegendItem[] {
   const showsAnswerSpoilers = !useStore(selectIsDetourAtQuestion);
+  const isWelcomeOpen = useStore((state) => state.isWelcomeOpen);
   const { marks, visible, layout } = source;
   const rowSymbolsInView = useStore(useStableResult(selectRowSymbolsInView(source)));
   const cellItems = new Set<LegendItem>();
@@ -86,5 +89,6 @@ export function useLegend(source: LegendSource): readonly LegendItem[] {
       if (command !== '' && entry.duplicateOfIndex !== undefined) cellItems.add('duplicate');
     }
   }
-  return LEGEND_ITEMS.filter((item) => rowSymbolsInView[item] ?? cellItems.has(item));
+  const items = LEGEND_ITEMS.filter((item) => rowSymbolsInView[item] ?? cellItems.has(item));
+  return isWelcomeOpen ? items.filter((item) => !UNUSED_IN_OPENING.includes(item)) : items;
 }
