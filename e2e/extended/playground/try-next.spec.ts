@@ -18,7 +18,8 @@ for (const [device, viewport, hasTouch] of [
       async function choose(name: string | RegExp): Promise<void> {
         await expect(first).toHaveAccessibleName(name);
         await expect(first).toBeInViewport({ ratio: 1 });
-        await (hasTouch ? first.tap() : first.click());
+        // The browser would count two quick taps as a double click, which a suggestion ignores.
+        await (hasTouch && name === 'Make S1 time out' ? first.tap() : first.click());
       }
       // A heading passes too quickly to be polled for.
       await page.evaluate(() => {

@@ -4,12 +4,14 @@
  */
 import type { HistoryOptions } from '#history/index.ts';
 import { lazyChunk } from '../rpc/chunks.ts';
-import { createRpcHandler, lazyMethods, RpcError } from '../rpc/server.ts';
+import { createRpcHandler, lazyMethods, RpcError, type RpcMethods } from '../rpc/server.ts';
 import type { PlayMethods } from './board/methods.ts';
 import type { BoardQuery } from './board/types.ts';
-import { createMethodContext } from './methods/context.ts';
+import { createMethodContext, requireSession } from './methods/context.ts';
 import { createCoreMethods } from './methods/core.ts';
 import type { SimulationApi, SimulationCall, SimulationErrorKind } from './protocol.ts';
+import { currentHistory } from './session/session.ts';
+import type { TurningStoryApi } from './story-text/types.ts';
 
 const COMMAND_MISSING = 'The code for this action couldn’t be downloaded. Check your connection, and reload the page.';
 
@@ -62,9 +64,10 @@ export function createSimulationService(wallClock: () => number, historyOptions:
   const loadStoryText = lazyChunk(async () =>
     (await import('./methods/story-text.ts')).createStoryTextMethods(context),
   );
-  const loadTurningStory = lazyChunk(async () =>
-    (await import('./methods/turning-story.ts')).createTurningStoryMethods(context),
-  );
+  const loadTurningStory = lazyChunk(async (): Promise<RpcMethods<TurningStoryApi>> => {
+    const { turningStoryOfRun } = await import('./story-text/turning-story.ts');
+    return { getTurningStory: (params) => turningStoryOfRun(currentHistory(requireSession(context)), params) };
+  });
   const importContinuation = async () => (await import('./methods/continuation.ts')).createContinuationMethods(context);
   const loadRangeExport = lazyChunk(async () =>
     (await import('./methods/range-export.ts')).createRangeExportMethods(context),

@@ -1,14 +1,18 @@
-/** Joins a run's turning points with its author's captions and marks. This module loads on demand. */
+/** Joins a run's turning points with its author's captions and marks. A shared link waits for this module, so it loads by itself. */
 import { tellSection, tellTurningPoints, type TurningSlide } from '#figures/story/slides/turning-slides.ts';
 import { OWN_STEP } from '#formats/scenario/deciding-step.ts';
 import type { SlideMoments } from '#formats/scenario/panel-choices.ts';
 import type { ScenarioWithHistory } from '#formats/scenario/runner/script.ts';
 import type { StoryStep } from '#formats/scenario/types.ts';
 import type { ServerNames } from '#formats/server-names.ts';
+import { momentAfterAction } from '#history/record/action-extent.ts';
 import type { History } from '#history/record/history.ts';
 import { type Moment, RUN_START } from '#history/record/moment.ts';
+import { worldAt } from '#history/record/replay.ts';
+import { isSkipped, listActions } from '#history/steps/actions.ts';
+import { importWhenAvailable } from '../../rpc/chunks.ts';
 import { viewOf } from './cluster-view.ts';
-import type { TurningStory } from './types.ts';
+import type { TurningStory, TurningStoryParams } from './types.ts';
 
 interface Choices {
   /** In the order of their moments. */
@@ -81,3 +85,26 @@ export const turningStoryOfFile = (
   { result: { story, panels, serverNames }, history }: Pick<ScenarioWithHistory, 'result' | 'history'>,
   moments?: SlideMoments,
 ): TurningStory => tellTurningStory(history, { captions: story, marks: panels?.marks ?? [], serverNames }, moments);
+
+export async function turningStoryOfRun(
+  history: History,
+  { captions, marks, serverNames, moments }: TurningStoryParams,
+): Promise<TurningStory> {
+  const choices = {
+    captions: await Promise.all(captions.map((caption) => withValidFocus(caption, history))),
+    marks: listActions(history).flatMap((action) => {
+      const { name, args } = action.command;
+      const mark = name === 'step' && !isSkipped(action) && marks.find(({ stepId }) => stepId === args.id);
+      return mark ? { isPanel: mark.isPanel, moment: momentAfterAction(history, action) } : [];
+    }),
+    serverNames,
+  };
+  return tellTurningStory(history, choices, moments);
+}
+
+/** A focus can name a server that the cluster lacks. */
+async function withValidFocus({ focus, ...caption }: StoryStep, history: History): Promise<StoryStep> {
+  if (focus === undefined) return caption;
+  const { isStorableFocus } = await importWhenAvailable(() => import('#formats/scenario/file/focus.ts'));
+  return isStorableFocus(focus, worldAt(history, caption.moment).nodes.length) ? { ...caption, focus } : caption;
+}

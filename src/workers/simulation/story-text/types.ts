@@ -104,14 +104,14 @@ export interface SlideChoices {
 
 export type AutomaticSlide = Pick<StoryStep, 'moment' | 'note' | 'headline'>;
 
+export interface TurningStoryParams extends Pick<SlideChoices, 'marks' | 'serverNames'> {
+  readonly captions: readonly StoryStep[];
+  readonly moments?: SlideMoments | undefined;
+}
+
 export interface TurningStoryApi {
   /** The open run's turning points with these captions and marks. The reply grows with their number. */
-  getTurningStory(
-    params: Pick<SlideChoices, 'marks' | 'serverNames'> & {
-      readonly captions: readonly StoryStep[];
-      readonly moments?: SlideMoments | undefined;
-    },
-  ): TurningStory;
+  getTurningStory(params: TurningStoryParams): TurningStory;
 }
 
 export interface TurningStory {
