@@ -1,4 +1,5 @@
 /** Judges a run's title at the run's end. The evidence has all of its events. */
+import { lastIndex } from '#raft/core/log.ts';
 import { isCommitted } from '#sim/analysis/commitment.ts';
 import { entryText } from '#sim/analysis/configuration.ts';
 import { isCut, nodeOf } from '#sim/state/world.ts';
@@ -82,7 +83,7 @@ const TITLE_CLAIMS: readonly Claim[] = [
       ev.events.some(
         (e) =>
           e.after &&
-          e.after.volatile.commitIndex > e.before!.volatile.commitIndex &&
+          lastIndex(e.after.persistent.log) > lastIndex(e.before!.persistent.log) &&
           nodeOf(ev.worldAfter(e.id), +id).status === 'down',
       ),
   ],

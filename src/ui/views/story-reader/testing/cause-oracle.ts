@@ -339,6 +339,10 @@ const CLAIMS: readonly Claim[] = [
     },
   ],
   [
+    'A server starts an election once it has (\\d+) pre-votes, which is a majority',
+    ({ world }, needed) => world.nodes.some(({ id }) => (votersOf(world, id).length >> 1) + 1 === +needed),
+  ],
+  [
     'Election: S(\\d+) needs (\\d+) more votes?',
     (ev, id, count) => votesFor(ev, +id).length + +count === (votersOf(ev.world, +id).length >> 1) + 1,
   ],
@@ -437,6 +441,13 @@ const TITLE_CLAIMS: readonly Claim[] = [
   ],
   ['S(\\d+) stays the leader .*', (ev, id) => stays(ev, +id)],
   [
+    `(${SERVERS}) loses? contact with a majority`,
+    (ev, servers) =>
+      idsIn(servers).every((id) =>
+        ev.events.some((e) => e.server === id && e.timer === 'election' && !isConnected(ev.worldAfter(e.id), id)),
+      ),
+  ],
+  [
     '.* keeps S\\d+ from unseating S(\\d+)|With PreVote, .* without unseating S(\\d+)',
     (ev, ...ids) => stays(ev, +ids.join('')),
   ],
@@ -484,4 +495,6 @@ export const isUnjudged = (sentence: string): boolean =>
   !CLAIMS.some(([pattern]) => new RegExp(`^(?:${pattern})$`).test(sentence));
 
 export const isUnjudgedTitle = (title: string): boolean =>
-  isUnjudged(title) && !TITLE_PATTERNS.some((pattern) => pattern.test(title));
+  isUnjudged(title) &&
+  !TITLE_PATTERNS.some((pattern) => pattern.test(title)) &&
+  !TITLE_CLAIMS.some(([pattern]) => new RegExp(`^(?:${pattern})$`).test(title));

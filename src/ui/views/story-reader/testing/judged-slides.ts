@@ -20,7 +20,8 @@ export function falseSentences(
     const [headline = '', note = ''] = [slide.headline, slide.note].map((text) =>
       text.replace(/[Cc]lient (?=C\d)/, ''),
     );
-    const [own = '', bridge] = note.slice(0, -1).split(/\.? ?\bLater, /);
+    const [own = '', rest] = note.slice(0, -1).split(/\.? ?\bLater, /);
+    const [bridge, ...ending] = rest?.split('. ') ?? [];
     // A turning point can begin in the step at whose end the previous slide stands.
     const start =
       allEvents.findLast((e) => e.id < (slides[i - 1]?.moment.events ?? 0) && e.command?.name === 'step')?.id ??
@@ -41,7 +42,7 @@ export function falseSentences(
       !isTrueHeading(`${headline}. ${own.split('. ').slice(0, 2).join('. ')}.`, evidence)
     )
       return [`${headline} | ${note}`];
-    const sentences = [headline, ...own.split('. ')].map((sentence) =>
+    const sentences = [headline, ...own.split('. '), ...ending].map((sentence) =>
       sentence.replace(/^Then (.)/, (_, first: string) => first.toUpperCase()).replace(/^In fact, /, ''),
     );
     const clauses =
