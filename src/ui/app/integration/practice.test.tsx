@@ -74,6 +74,15 @@ test('logs that no elections can produce open with a warning, and still start a 
   await waitUntil(() => expect(document.body).toHaveTextContent('Raft can’t produce these starting logs'));
 });
 
+test('a run from typed logs is kept, even if the editor was reloaded first', async () => {
+  await renderApp('#log-puzzles?logs=1.1,1.2,1.2');
+  await user.click(await waitUntil(() => button('Show answers')));
+  await user.click(button('Start from here'));
+  await waitUntil(() => region('Cluster'));
+  await renderApp('#cluster?seed=7');
+  await waitUntil(() => button('Continue where you left off'));
+});
+
 test('Help lists the shortcuts from the keyboard’s table', async () => {
   await renderApp('#help/shortcuts');
   expect(screen.getByRole('main')).toHaveTextContent('1 – 9Select a server');

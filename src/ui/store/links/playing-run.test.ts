@@ -24,6 +24,14 @@ test('opens paused, just after the last action, and doesn’t follow the time', 
   expect([page.state().playing, setHash.mock.calls]).toEqual([true, []]);
 });
 
+test('has a caption that is added while the run plays', async () => {
+  const page = await KINDS_OF_WORK['a playing run']();
+  await openAddress(page, 'cluster?seed=7');
+  page.actions.editCaption({ note: 'Watch S1.' });
+  const recipient = await openAddress(page, page.environment.hash);
+  expect([page.state().playing, recipient.state().scenario!.story[0]!.note]).toEqual([true, 'Watch S1.']);
+});
+
 test('has all branches', async () => {
   const page = await KINDS_OF_WORK['a paused run']();
   page.actions.seekMoment({ events: 5, now: 0 });

@@ -11,6 +11,7 @@ import {
   type LogsDraft,
   createEmptyForm,
   exampleDrafts,
+  isUnedited,
   type LogEditorForm,
   createEditorForm,
   analyzeDraft,
@@ -70,8 +71,6 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
   const analysisElement = useRef<HTMLElement>(null);
   /** The number of servers up to the last non-empty log. Later servers also vote, so a notice points them out. */
   const usedRowCount = draft.findLastIndex(({ text }) => text.trim() !== '') + 1;
-  /** The user has typed or pasted any other logs. */
-  const givenDraft = useRef(draft);
   const changeForm = (newForm: LogEditorForm, paste: PastedLogs | null = null) => {
     setForm(newForm);
     setLastPaste(paste);
@@ -80,7 +79,6 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
   };
   const startWith = (newForm: LogEditorForm, { isPuzzle }: { readonly isPuzzle: boolean }) => {
     changeForm(newForm);
-    givenDraft.current = newForm.draft;
     setHidesAnswers(isPuzzle);
     setPuzzleNumber((number) => number + 1);
   };
@@ -232,7 +230,7 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
             variant="primary"
             unavailable={problems.length > 0}
             aria-describedby="start-note"
-            onClick={() => void startRun(draft, analysis, draft !== givenDraft.current)}
+            onClick={() => void startRun(draft, analysis, !isUnedited(form))}
           >
             {logEditorText.start}
           </Button>

@@ -180,7 +180,8 @@ export const createEmptyState = (serverCount: number): EditorState => ({
   hidesAnswers: false,
 });
 
-const isUnedited = ({ draft }: LogEditorForm): boolean => draft.every(({ isUneditedExample }) => isUneditedExample);
+export const isUnedited = ({ draft }: LogEditorForm): boolean =>
+  draft.every(({ isUneditedExample }) => isUneditedExample);
 
 /** Returns the state for a user who came to type logs: the logs that were typed or linked before, or else empty ones. */
 export function loadTypingState(puzzle: LogPuzzle | null, serverCount: number): EditorState {
