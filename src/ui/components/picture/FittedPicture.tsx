@@ -15,20 +15,29 @@ export type FittedPictureProps = FetchedScene &
   Pick<PictureViewProps, 'hidesAnswerSpoilers' | 'half'> & {
     /** Whether a low box gets a tighter picture instead of one that scrolls, if the scene allows it. */
     readonly mayBeLow?: boolean;
+    /** Chooses the picture's size for its box. */
+    readonly fit?: typeof fitPicture | undefined;
   };
 
 /**
  * Fills its parent with a picture of a scene. It scrolls if its text would get too small. If the scene compares two
  * runs, `half` selects only the first (0) or the second (1).
  */
-export function FittedPicture({ scene, isOutdated, hidesAnswerSpoilers, half, mayBeLow }: FittedPictureProps) {
+export function FittedPicture({
+  scene,
+  isOutdated,
+  hidesAnswerSpoilers,
+  half,
+  mayBeLow,
+  fit = fitPicture,
+}: FittedPictureProps) {
   const root = useRef<HTMLDivElement>(null);
   // Targets are the servers, entries and messages that the user can click.
   const hasTargets = useContext(TargetContext) !== null;
   const box = useSize(root, INITIAL_BOX);
   const partCount = scene === null || half !== undefined ? 1 : countPictureParts(scene);
   const canBeLow = mayBeLow && (scene?.servers.length ?? 0) <= MAX_SERVERS_IN_LOW_VIEW;
-  const { width, height, scale } = fitPicture(box, partCount, canBeLow ? LOW_VIEW_HEIGHT : undefined);
+  const { width, height, scale } = fit(box, partCount, canBeLow ? LOW_VIEW_HEIGHT : undefined);
   const sizeOnScreen = { width: Math.floor(width * scale), height: Math.floor(height * scale) };
   const scrolls = sizeOnScreen.width > box.width || sizeOnScreen.height > box.height;
   return (

@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import { picturePartsOf, relevantPartOf } from '#content/lessons/picture-parts.ts';
 import type { Slide } from '#content/lessons/slides.ts';
-import { FittedPicture } from '#ui/components/picture/FittedPicture.tsx';
+import { FittedPicture, type FittedPictureProps } from '#ui/components/picture/FittedPicture.tsx';
 import { SlideContext } from '#ui/components/picture/slide-context.ts';
 import { StepPicture } from '#ui/components/picture/StepPicture.tsx';
 import { selectLessonPhase } from '#ui/components/question/lesson-selectors.ts';
@@ -46,9 +46,11 @@ export function usePagePicture(openLesson: OpenLesson, slide: Slide, followsRun:
 export function SlidePicture({
   picture: { scene, isOutdated, setting, fetchedFigure, hidesAnswerSpoilers, parts, partName, half, choosePart },
   onChooseStep,
+  fit,
 }: {
   readonly picture: PagePicture;
   readonly onChooseStep?: (step: number) => void;
+  readonly fit?: FittedPictureProps['fit'];
 }): ReactNode {
   return (
     <StepPicture parts={parts} shownPart={partName} onChoosePart={choosePart}>
@@ -60,6 +62,7 @@ export function SlidePicture({
               isOutdated={isOutdated}
               half={half}
               mayBeLow
+              fit={fit}
               hidesAnswerSpoilers={hidesAnswerSpoilers}
             />
           </SlideContext>
