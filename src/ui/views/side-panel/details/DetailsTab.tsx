@@ -64,8 +64,9 @@ export function DetailsTab({ children }: { readonly children?: ReactNode }) {
   const showsTryNext = useStore(selectOffersTryNext) && showsStory;
   // In a footer, the suggestions stay in place while the story grows.
   const hasFooter = useWindowValue(hasRoomForPanelFooter, true);
+  const scrollsTryNext = showsTryNext && !hasFooter;
   const scrollArea = (
-    <TabScrollArea className={styles.scroll} tabIndex={0}>
+    <TabScrollArea className={styles.scroll} tabIndex={0} data-has-try-next={scrollsTryNext || undefined}>
       {children}
       {showsData && (
         <div ref={dataRef} className={styles.data}>
@@ -74,7 +75,11 @@ export function DetailsTab({ children }: { readonly children?: ReactNode }) {
       )}
       {showsStory && <TurningPoints explainsCurrent={!showsAnswer} />}
       {showsAnswer && <WhySection why={why} />}
-      {showsTryNext && !hasFooter && <TryNext isFooter={false} />}
+      {scrollsTryNext && (
+        <div className={styles.tryNext}>
+          <TryNext isFooter={false} />
+        </div>
+      )}
       {isScenarioQuestionOpen && <PanelNote size="small">{EXPLANATIONS_HIDDEN}</PanelNote>}
       {showsData && explains && !(isScenarioQuestionOpen && selection.kind === 'none') && (
         <div className={styles.more}>

@@ -86,7 +86,7 @@ export function TurningPoints({ explainsCurrent }: { readonly explainsCurrent: b
   if (story === undefined && !isBehind) return null;
   return (
     <div ref={anchor} role="group" aria-label={labels.title} className={styles.why} {...handlers}>
-      <div>
+      <div className={styles.story}>
         <h3 className={styles.question}>{labels.title}</h3>
         {omittedCount > 0 && <PanelNote size="small">{labels.omitted(omittedCount)}</PanelNote>}
         {points.length > 0 && (
