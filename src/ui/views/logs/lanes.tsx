@@ -85,7 +85,7 @@ interface DeletedProps extends LaneProps {
 
 /** The room in a cell that its text can't use, in pixels. */
 const CELL_PADDING = 5;
-/** The term is left out before the text would touch the ends of the cross. */
+/** The term, and then the command, leaves the cell before the text would touch the ends of the cross. */
 const CROSS_PADDING = 9;
 
 /** Draws each entry below its index. If none of them is in view, a text gives their indexes. */
@@ -105,14 +105,13 @@ export function DeletedEntries(props: DeletedProps): ReactNode {
         {logsText.entryRange(firstIndex, lastIndex)}
       </span>
     );
-  const room = layout.cellWidth - CELL_PADDING;
+  const room = layout.cellWidth - CELL_PADDING - CROSS_PADDING;
   const commands = shown.map((entry) => firstThatFits(commandTextsOf(entry), room, LANE_FONT_SIZE));
   const boxes = shown.map((entry, i) => {
     const { index, term, kind } = entry;
     const standsForRest = entry === shown.at(-1) && index < lastIndex && shown.length > 1;
     const command = commands[i]!;
-    const hasRoomForTerm =
-      textWidth(`${term} ${command}`, LANE_FONT_SIZE, true) <= room - CROSS_PADDING || command === '';
+    const hasRoomForTerm = textWidth(`${term} ${command}`, LANE_FONT_SIZE, true) <= room || command === '';
     return (
       <EntryBox
         key={index}
