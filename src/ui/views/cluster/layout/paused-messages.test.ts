@@ -3,7 +3,7 @@ import { cross } from 'd3';
 import { expect, test } from 'vitest';
 import { type Box, boxesOverlap, distance, segmentDistanceToBox, segmentIntersectsBox } from '#ui/geometry/plane.ts';
 import { messageLabelBox } from '../geometry/message-labels.ts';
-import { type MessageRoute, pointOnRoute } from '../geometry/routes.ts';
+import { type MessageRoute, pointOnRoute, routeSegments } from '../geometry/routes.ts';
 import { layOutClusterView } from './cluster-layout.ts';
 import { routeBetween } from './message-routes.ts';
 import { layOutPausedMessages } from './paused-messages.ts';
@@ -131,4 +131,17 @@ test('on a phone, an arrow changes its lane only to pass a label', () => {
   });
   expect(counts.length).toBeGreaterThan(0);
   expect(Math.min(...counts)).toBeGreaterThan(0);
+});
+
+test('in a low view, a label that names the receiver never covers its arrow', () => {
+  const layout = layOutFiveServers(390, 180);
+  const covered = cross(IDS, IDS).filter(([from, to]) => {
+    if (from === to) return false;
+    const { arrow } = layOutPausedMessages([], { kind: 'requestVote', from, to, term: 1, isLost: false }, layout);
+    const { label, route } = arrow!;
+    return (
+      label?.text.includes(`S${to}`) && routeSegments(route).some(({ a, b }) => segmentIntersectsBox(a, b, label.box))
+    );
+  });
+  expect(covered).toEqual([]);
 });

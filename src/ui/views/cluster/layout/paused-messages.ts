@@ -91,6 +91,9 @@ const arrowheadBox = (route: MessageRoute): Box =>
     height: ARROWHEAD_LENGTH,
   });
 
+/** In a lower view, the ring has so little free room that a long label often fits only on top of its arrow. */
+const MIN_HEIGHT_FOR_LONG_LABELS = 250;
+
 function labelOfArrow(
   message: EventMessage,
   route: MessageRoute,
@@ -98,9 +101,14 @@ function labelOfArrow(
   obstacles: Obstacles,
 ): EventArrow['label'] {
   const name = MESSAGE_LABELS[message.kind];
+  let label: EventArrow['label'] = null;
   for (const text of [endedMessageLabel(name, message, message.isLost), name]) {
     const box = placeArrowLabel(route, textWidth(text, ARROW_LABEL_SIZE, true), others, obstacles);
-    if (box) return { text, box };
+    if (!box) continue;
+    label = { text, box };
+    // Only the long label says that a message was lost.
+    const mayShorten = obstacles.frame.bottom < MIN_HEIGHT_FOR_LONG_LABELS && !message.isLost;
+    if (!mayShorten || !routeSegments(route).some(({ a, b }) => segmentIntersectsBox(a, b, box))) break;
   }
-  return null;
+  return label;
 }

@@ -21,7 +21,7 @@ interface ClusterViewLayoutOptions {
 }
 
 /** Below this height in pixels, a narrow view has no room for the word "Leader". The crown icon still shows it. */
-const MIN_HEIGHT_FOR_LEADER_LABEL = 250;
+const MIN_HEIGHT_FOR_LEADER_LABEL = 170;
 
 /** Lays out the cluster view for the state in the store. The result keeps its identity until the layout changes. */
 export function useClusterLayout(options: ClusterViewLayoutOptions): ClusterViewLayout {
