@@ -6,7 +6,8 @@ import { expect, test } from '../../support/test.ts';
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
 test('a double tap crashes a server that its first tap moves', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 664 });
+  // Without the logs below the cluster, the panel takes its room from the cluster.
+  await page.setViewportSize({ width: 390, height: 653 });
   await page.clock.install();
   const cluster = new ClusterPage(page);
   await cluster.open();
@@ -110,6 +111,40 @@ test('a tall phone shows the cluster and the logs, and the panel takes the place
   await expect(page.getByRole('tabpanel', { name: 'Details' })).toBeVisible();
 });
 
+test('a phone keeps the logs after the opening, reaches earlier entries by a tap, and moves no server for a card', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const cluster = new ClusterPage(page);
+  const logs = page.getByRole('region', { name: 'Logs' });
+  await page.goto('./');
+  await cluster.button('Crash the leader').tap();
+  await expect(cluster.state).toHaveText(/is the leader of term 3/);
+  await expect(page.getByRole('region', { name: 'Cluster' }).getByText('Leader', { exact: true })).toBeVisible();
+  await page.getByRole('button', { name: /^(Client w|W)rite$/ }).tap();
+  const write = logs.getByRole('gridcell', { name: /set x to 4.* Shown as 3 x=4/ }).first();
+  await cluster.pressUntil('Shift+ArrowRight', () => write.isVisible());
+  const suggestion = page.getByRole('group', { name: 'Try next' }).getByRole('button');
+  for (const part of [cluster.server(1), write, logs.getByText('S5', { exact: true }).first(), suggestion])
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+  await expectAccessible(page);
+
+  const cue = logs.getByText('Index …');
+  await expect(cue).toBeVisible();
+  await cluster.button('Earlier entries').tap();
+  await expect(logs.getByRole('gridcell', { name: /^Entry 1 on S5/ })).toBeInViewport({ ratio: 0.99 });
+  await expect(cue).toBeHidden();
+  await cluster.button('Later entries').tap();
+  await expect(write).toBeInViewport({ ratio: 0.99 });
+
+  const place = await cluster.centerOf(3);
+  await cluster.tap(3);
+  await expect(page.getByRole('menu', { name: 'S3' })).toBeVisible();
+  await expect(logs).toBeHidden();
+  expect(await cluster.centerOf(3)).toEqual(place);
+});
+
 const expectNoSidewaysScrolling = (page: Page) =>
   expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 
@@ -189,10 +224,10 @@ test('stepping, Why? and the space-time diagram work by touch', async ({ page })
   await expect(cluster.server(leader)).toHaveAccessibleName(/leader/);
 });
 
-test('a short phone gives its room to the cluster, until something is selected', async ({ page }) => {
+test('a short phone gives its room to a large cluster, until something is selected', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const cluster = new ClusterPage(page);
-  await cluster.open();
+  await cluster.open({ servers: 7 });
   const details = page.getByRole('tabpanel', { name: 'Details' });
   await expect(cluster.server(1)).toBeVisible();
   await expect(details).toBeHidden();

@@ -1,13 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { Page } from 'playwright/test';
+import type { Locator, Page } from 'playwright/test';
 import { SYLLABUS_TOPICS } from '#content/lessons/topics.ts';
 import { PAGE_PATHS } from '#formats/link/page-paths.ts';
 import { RULE_ID } from '#formats/prose.ts';
 import { findUntranslatableText } from '#ui/testing/untranslatable-text.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { StepsPage } from '../../support/steps.ts';
 import { createTestWithSharedPage, expect, test } from '../../support/test.ts';
 import { findTextProblems } from '../../support/text-layout.ts';
+import { barButton, expectStep } from '../../support/viewer.ts';
 
 const SIZES = [
   { width: 1366, height: 657 },
@@ -65,6 +67,81 @@ test('no page has clipped, overlapping, covered or tiny text', async ({ page }) 
   }
   expect(problems).toEqual([]);
 });
+
+const SERVER_IDS = [1, 2, 3, 4, 5];
+
+async function expectInView(parts: readonly Locator[]): Promise<void> {
+  for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
+}
+
+/** A picture has each server's name first in the ring, and last in the logs. */
+async function hasLogsBelowCluster(picture: Locator): Promise<boolean> {
+  const nameOf = (id: number): Locator => picture.getByText(`S${id}`, { exact: true });
+  const [lowestServer, firstLog] = await Promise.all([nameOf(3).first().boundingBox(), nameOf(1).last().boundingBox()]);
+  return firstLog!.y > lowestServer!.y;
+}
+
+// An upright tablet, half of a laptop's screen, and half of a monitor.
+for (const viewport of [
+  { width: 820, height: 1106 },
+  { width: 720, height: 800 },
+  { width: 960, height: 1000 },
+])
+  test.describe(`at ${viewport.width} x ${viewport.height}`, () => {
+    test.use({ viewport, hasTouch: viewport.width === 820 });
+
+    test('Live shows the cluster, Try next and the newest turning point, without text problems', async ({ page }) => {
+      const cluster = new ClusterPage(page);
+      await page.goto('./');
+      await cluster.button('Crash the leader').click();
+      const newestPoint = page.getByRole('list', { name: 'Turning points' }).getByRole('button').last();
+      await expect(newestPoint).toHaveText(/S[1235] wins the election/);
+      await page.mouse.move(0, 0);
+      const suggestions = page.getByRole('group', { name: 'Try next' }).getByRole('listitem');
+      await expectInView([
+        ...SERVER_IDS.map((id) => cluster.server(id)),
+        suggestions.first(),
+        suggestions.last(),
+        newestPoint,
+      ]);
+      expect((await page.getByRole('region', { name: 'Cluster' }).boundingBox())!.height).toBeGreaterThanOrEqual(350);
+      expect(await findTextProblems(page)).toEqual([]);
+    });
+
+    test('Step by step and its shared link show the cluster above the logs, without text problems', async ({
+      page,
+    }) => {
+      const steps = new StepsPage(page);
+      await steps.open();
+      await steps.act(1, 'Elect');
+      for (const tool of ['Write', 'Replicate']) {
+        await expect(steps.picture).toHaveAttribute('aria-busy', 'false');
+        await steps.barButton(tool).click();
+      }
+      await expect(steps.headline).toHaveText('Entries 1 and 2 are committed');
+      await expect(steps.picture).toHaveAttribute('aria-busy', 'false');
+      await page.mouse.move(0, 0);
+      await expectInView(SERVER_IDS.map((id) => steps.server(id)));
+      expect(await hasLogsBelowCluster(steps.picture)).toBe(true);
+      expect(await findTextProblems(page)).toEqual([]);
+
+      await page.getByRole('button', { name: 'Share', exact: true }).click();
+      const field = page.getByRole('textbox', { name: 'Link', exact: true });
+      await expect(field).toHaveValue(/\?slide=1$/);
+      const link = await field.inputValue();
+      await page.goto('about:blank');
+      await page.goto(link);
+      const picture = page.getByRole('group', { name: 'Picture', exact: true });
+      for (const slide of [1, 2]) {
+        if (slide > 1) await barButton(page, 'Next').click();
+        await expectStep(page, slide);
+        await expect(picture).toHaveAttribute('aria-busy', 'false');
+        await expectInView(SERVER_IDS.map((id) => picture.getByText(`S${id}`, { exact: true }).first()));
+        expect(await findTextProblems(page)).toEqual([]);
+      }
+      expect(await hasLogsBelowCluster(picture)).toBe(true);
+    });
+  });
 
 const libraryFolder = join(import.meta.dirname, '../../../src/content/scenarios');
 // Each scenario's transcript is named after its id, and its first line is its title.

@@ -2,10 +2,11 @@ import { expect, test } from 'vitest';
 import {
   availableTimelineHeight,
   COLLAPSED_SHEET_HEIGHT,
-  halfSheetHeight,
   hasRoomForDockedTools,
   layoutOf,
   logsPlacementOf,
+  LOW_LOGS_HEIGHT,
+  phoneLogsHeight,
   STACKED_LOGS_HEIGHT,
   suggestionRowHeight,
   startsWithTimelineOpen,
@@ -19,7 +20,10 @@ test.each([
   [1280, 720, 'wide', false],
   [1279, 800, 'medium', true],
   [900, 700, 'medium', false],
+  [960, 1000, 'medium', false],
+  [1024, 1292, 'medium', true],
   [768, 1024, 'tablet', true],
+  [720, 800, 'tablet', false],
   [599, 900, 'phone', false],
   [320, 568, 'phone', false],
   [844, 390, 'short', false],
@@ -40,15 +44,18 @@ test.each([
   expect(logsPlacementOf({ width, height }, occupied)).toBe(placement),
 );
 
-test('only a tall phone has the logs below the cluster, and its open sheet takes exactly their room', () => {
-  const [tall, small] = [
-    { width: 412, height: 780 },
-    { width: 390, height: 664 },
-  ];
-  expect(logsPlacementOf(tall, COLLAPSED_SHEET_HEIGHT)).toBe('below');
-  expect(logsPlacementOf(small, COLLAPSED_SHEET_HEIGHT)).toBe('instead');
-  expect(halfSheetHeight(tall, false) - COLLAPSED_SHEET_HEIGHT).toBe(STACKED_LOGS_HEIGHT);
-  expect(halfSheetHeight(small, false)).toBeLessThan(STACKED_LOGS_HEIGHT);
+test.each([
+  [780, 5, STACKED_LOGS_HEIGHT, 'below'],
+  [780, 7, STACKED_LOGS_HEIGHT, 'below'],
+  [728, 5, LOW_LOGS_HEIGHT, 'below'],
+  [654, 5, LOW_LOGS_HEIGHT, 'below'],
+  [664, 6, 0, 'instead'],
+  [653, 5, 0, 'instead'],
+  [553, 3, 0, 'instead'],
+])('a phone %i px high with %i servers has %i px for logs, placed %s', (height, serverCount, logsHeight, placement) => {
+  const size = { width: 390, height };
+  expect(phoneLogsHeight(size, COLLAPSED_SHEET_HEIGHT, serverCount)).toBe(logsHeight);
+  expect(logsPlacementOf(size, COLLAPSED_SHEET_HEIGHT, serverCount)).toBe(placement);
 });
 
 test.each([
@@ -76,6 +83,8 @@ test.each([
 
 test.each([
   [390, 664, true],
+  [390, 653, true],
+  [375, 553, true],
   [768, 1024, true],
   [844, 390, true],
   [320, 256, false],

@@ -51,7 +51,7 @@ describe('on a phone', () => {
   const closePanel = () => pressOn(button(/^The panel is half open/), 'ArrowDown');
 
   test('a small one switches between the cluster and the logs, and a tool brings the cluster back', async () => {
-    await openClusterIn(390, 664);
+    await openClusterIn(375, 553);
     expect(queryLogs()).toBeNull();
     await user.click(button('Show the logs'));
     expect([queryCluster(), queryLogs()]).toEqual([null, expect.anything()]);
@@ -62,6 +62,20 @@ describe('on a phone', () => {
     await user.click(button(/^Crash/));
     expect(queryCluster()).toBeVisible();
   });
+
+  test.each([664, 780])(
+    'at %i px, the open panel takes exactly the room of the logs and the suggestion',
+    async (height) => {
+      await openClusterIn(390, height);
+      const { style } = document.querySelector<HTMLElement>('[data-panel]')!;
+      const heightOf = (part: string): number => parseInt(style.getPropertyValue(`--${part}-height`));
+      expect([queryCluster(), queryLogs()]).toEqual([expect.anything(), expect.anything()]);
+      const room = heightOf('sheet') + heightOf('stacked-logs') + heightOf('suggestion');
+      await press('2');
+      expect(queryLogs()).toBeNull();
+      expect(heightOf('sheet')).toBe(room);
+    },
+  );
 
   test('the panel is open while something is selected, or from a tap on a tab until it is closed', async () => {
     await openClusterIn(390, 664);

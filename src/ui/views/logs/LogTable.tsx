@@ -15,13 +15,15 @@ interface LogTableProps extends LogGridProps {
   readonly glyphSize?: number;
   /** An extra column with a text for each server. */
   readonly sideColumn?: SideColumn | null;
+  /** Whether an ellipsis before the first index shows that earlier entries are out of view. */
+  readonly marksEarlierEntries?: boolean;
 }
 
 /**
  * The logs of the current run: the servers, the grid of entries and a side column. The caller chooses the sizes. Screen
  * readers get the content of both outer columns from the grid's row headers.
  */
-export function LogTable({ inset, glyphSize = 26, sideColumn, ...grid }: LogTableProps) {
+export function LogTable({ inset, glyphSize = 26, sideColumn, marksEarlierEntries, ...grid }: LogTableProps) {
   const { marks, headerHeight, rows } = grid;
   const style = {
     height: headerHeight + sum(marks, (row) => heightWithLanes(rows, row)),
@@ -36,7 +38,7 @@ export function LogTable({ inset, glyphSize = 26, sideColumn, ...grid }: LogTabl
     <div className={styles.table} style={style as CSSProperties} data-stacked={rows.showsCommandBelowTerm || undefined}>
       <div aria-hidden="true">
         <div className={styles.titles}>
-          <span>{logsText.index}</span>
+          <span>{marksEarlierEntries ? logsText.indexAfterEarlierEntries : logsText.index}</span>
           {sideColumn && <span style={{ width: sideColumn.width }}>{logsText.sideColumns[sideColumn.kind]}</span>}
         </div>
         {marks.map((row) => (

@@ -33,6 +33,7 @@ export const logsText = {
   logs: 'Logs',
   grid: 'Logs of all servers',
   index: 'Index',
+  indexAfterEarlierEntries: 'Index …',
   entryFormatHint: 'Each entry shows its term and command',
   termHint: 'Bold number: entry’s term',
   hiddenCount: (count: number) => `… ${pluralize(count, 'entry', 'entries')} hidden`,
