@@ -12,6 +12,10 @@ export const SidePanel = lazyComponent(
   async () => (await import('#ui/views/side-panel/SidePanel.tsx')).SidePanel,
   afterFirstPaint,
 );
+export const SheetHandle = lazyComponent(
+  async () => (await import('#ui/views/side-panel/SidePanel.tsx')).SheetHandle,
+  afterFirstPaint,
+);
 export const FirstSuggestion = lazyComponent(
   async () => (await import('#ui/components/try-next/TryNext.tsx')).FirstSuggestion,
   afterFirstPaint,

@@ -6,6 +6,9 @@ import { ResizeHandle } from './ResizeHandle.tsx';
 import { SharedRun } from './SharedRun.tsx';
 import styles from './SidePanel.module.css';
 
+// The frame loads the handle from this module, so that it needs no request of its own.
+export { SheetHandle } from './SheetHandle.tsx';
+
 /** The side panel, with its four tabs. It fills the box that it is given. */
 export function SidePanel() {
   const tab = useStore((state) => state.panelTab);

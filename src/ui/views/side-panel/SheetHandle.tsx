@@ -1,10 +1,14 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
 import { icons } from '#ui/kit/controls/index.ts';
 import styles from './SheetHandle.module.css';
-import { frameText } from './text.ts';
 
 const SIZES = ['collapsed', 'half', 'full'] as const;
 export type SheetSize = (typeof SIZES)[number];
+const LABELS: Readonly<Record<SheetSize, string>> = {
+  collapsed: 'The panel is collapsed. Press to expand the panel halfway.',
+  half: 'The panel is half open. Press to expand the panel to full size.',
+  full: 'The panel is open. Press to collapse it.',
+};
 /** Dragging this many pixels changes the sheet by one size. */
 const PIXELS_PER_SIZE = 120;
 /** A pointer that moves fewer pixels than this is a tap. */
@@ -39,7 +43,7 @@ export function SheetHandle({ size, onResize }: Props) {
       type="button"
       className={styles.handle}
       data-size={size}
-      aria-label={frameText.resizeSheet[size]}
+      aria-label={LABELS[size]}
       onKeyDown={onKeyDown}
       onPointerDown={(event) => {
         dragStartY.current = event.clientY;
