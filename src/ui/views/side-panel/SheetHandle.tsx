@@ -14,13 +14,13 @@ const PIXELS_PER_SIZE = 120;
 /** A pointer that moves fewer pixels than this is a tap. */
 const DRAG_THRESHOLD = 8;
 
-interface Props {
+export interface SheetHandleProps {
   readonly size: SheetSize;
   readonly onResize: (size: SheetSize) => void;
 }
 
 /** The button in the corner of the bottom sheet, which resizes the sheet on a drag, a tap or an arrow key. */
-export function SheetHandle({ size, onResize }: Props) {
+export function SheetHandle({ size, onResize }: SheetHandleProps) {
   const dragStartY = useRef<number | null>(null);
   const resizeBy = (sizeSteps: number) =>
     onResize(SIZES[Math.max(0, Math.min(SIZES.length - 1, SIZES.indexOf(size) + sizeSteps))]!);
