@@ -76,7 +76,8 @@ test('logs that no elections can produce open with a warning, and still start a 
 
 test('a run from typed logs is kept, even if the editor was reloaded first', async () => {
   await renderApp('#log-puzzles?logs=1.1,1.2,1.2');
-  await user.click(await waitUntil(() => button('Show answers')));
+  await waitUntil(() => button('Show answers'));
+  await user.click(button('Show answers'));
   await user.click(button('Start from here'));
   await waitUntil(() => region('Cluster'));
   await renderApp('#cluster?seed=7');
