@@ -2,8 +2,8 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { QUIZ } from '#content/quiz/index.ts';
-import { fill } from '#ui/testing/input.ts';
-import { button, region } from '#ui/testing/playground.ts';
+import { fill, press } from '#ui/testing/input.ts';
+import { button, openCluster, queryButton, region } from '#ui/testing/playground.ts';
 import { renderApp, user, waitUntil } from '#ui/testing/render-app.tsx';
 
 const pageTitle = () => screen.getByRole('heading', { level: 1 });
@@ -74,12 +74,15 @@ test('logs that no elections can produce open with a warning, and still start a 
   await waitUntil(() => expect(document.body).toHaveTextContent('Raft can’t produce these starting logs'));
 });
 
-test('a run from typed logs is kept, even if the editor was reloaded first', async () => {
+test('a run from typed logs becomes the kept one, even if the editor was reloaded first', async () => {
+  await openCluster();
+  for (const key of ['1', 'c']) await press(key);
   await renderApp('#log-puzzles?logs=1.1,1.2,1.2');
   await waitUntil(() => button('Show answers'));
   await user.click(button('Show answers'));
   await user.click(button('Start from here'));
   await waitUntil(() => region('Cluster'));
+  expect(queryButton('Continue where you left off')).toBeNull();
   await renderApp('#cluster?seed=7');
   await waitUntil(() => button('Continue where you left off'));
 });
