@@ -1,7 +1,7 @@
 /** A slide gives only a cause that the run proves. Each false one is next to a run in which it is true. */
 import { describe, expect, test } from 'vitest';
 import { viewOf } from '#workers/simulation/story-text/cluster-view.ts';
-import { crash, tellLive, tellStory, type Told, write } from '../../testing/told-slides.ts';
+import { crash, restart, tellLive, tellStory, type Told, write } from '../../testing/told-slides.ts';
 
 const story = (text: string): Told => tellStory(...text.split('; '));
 const textOf = ({ title, texts }: Told): string => [title, ...texts].join('\n');
@@ -187,6 +187,13 @@ test('a restart says that commitIndex is lost, unless the server catches up or h
     expect(restartIn(other).note).not.toContain('commitIndex');
     expect(restartIn(other).focus.fields).toBeUndefined();
   }
+});
+
+test('a restart comes before its server’s catch-up, and joins the next restart only without one', () => {
+  const headingsWith = (pause: number) =>
+    tellLive([crash(2), crash(3), write('1'), 100, restart(2), pause, restart(3), 100]).headings.slice(-4);
+  expect(headingsWith(100)).toEqual(['S2 restarts', 'S2 catches up with S1', 'S3 restarts', 'S3 catches up with S1']);
+  expect(headingsWith(1)).toContain('S2 and S3 restart');
 });
 
 test('a delivery is told by what it did, and not by the messages that a crashed server misses', () => {

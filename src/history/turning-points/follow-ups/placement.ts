@@ -50,8 +50,11 @@ export function followUpsWorthTelling(occurrences: readonly Occurrence[]): reado
 }
 
 /** Returns a function that counts the dividing follow-ups up to an occurrence, including those of its own event. */
-export function dividerCounter(followUps: readonly Occurrence[]): (occurrence: Occurrence) => number {
-  const dividers = followUps.filter(({ kind }) => DIVIDING_KINDS.includes(kind));
+export function dividerCounter(
+  followUps: readonly Occurrence[],
+  kinds = DIVIDING_KINDS,
+): (occurrence: Occurrence) => number {
+  const dividers = followUps.filter(({ kind }) => kinds.includes(kind));
   return (occurrence) => countWhile(dividers, (divider) => eventsOf(divider) <= eventsOf(occurrence));
 }
 
@@ -63,13 +66,17 @@ export function dividedByFollowUps(
   fold: (parts: readonly Occurrence[]) => readonly TurningPoint[],
 ): readonly TurningPoint[] {
   const countDividers = dividerCounter(followUps);
+  // Otherwise a server would catch up before the slide of its restart.
+  const countDividersOfFaults = dividerCounter(followUps, [...DIVIDING_KINDS, 'catchUp']);
   const eventsByHand = new Set(occurrences.filter(({ kind }) => kind === 'message').map(eventsOf));
   const isDividedAfter = ({ main }: TurningPoint, part: Occurrence, next: Occurrence): boolean =>
     eventsOf(part) < eventsOf(next) &&
     (part.step === null || part.step !== next.step) &&
     (main.kind === 'deletion'
       ? part.kind === 'stepDown' && eventsByHand.has(eventsOf(part))
-      : countDividers(part) < countDividers(next));
+      : main.kind === 'fault'
+        ? countDividersOfFaults(part) < countDividersOfFaults(next)
+        : countDividers(part) < countDividers(next));
   return points.flatMap((point) => {
     if (!DIVISIBLE_KINDS.includes(point.main.kind)) return point;
     const groups: Occurrence[][] = [];
