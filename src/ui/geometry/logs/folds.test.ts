@@ -23,6 +23,7 @@ test.each([
   ['equal logs show their newest entries', ['11111111', '11111111'], '… 3 4 5 6 7 8'],
   ['the end of a short log stays in view', ['111111111111', '111'], '… 3 … 9 10 11 12'],
   ['the start of a conflict stays in view', ['111111111111', '122222'], '1 2 … 6 … 11 12'],
+  ['the ends of logs come before conflicts', ['111111111111', '11122222', '1111111111'], '… 7 8 9 10 11 12'],
   ['compacted entries are no conflict', ['111122222222', '001122222222'], '… 7 8 9 10 11 12'],
 ])('%s', (_, logs, headers) => {
   expect(headersOf(logs)).toBe(headers);

@@ -13,6 +13,27 @@ export function foldLogs(
 ): Required<FoldedColumns> {
   if (window.longestLogLength === 0) return { first: 1, last: columnCount, folds: [] };
   const indexes = range(window.first, window.last + 1);
+  const mostImportantFirst = new Set([
+    ...essentialIndexes(window),
+    ...markedIndexes,
+    ...snapshotIndexes,
+    ...indexes.toReversed(),
+  ]);
+  const shown = [window.last];
+  for (const index of mostImportantFirst) {
+    const fits = columnOf(columnsShowing([...shown, index], window), window.last) <= columnCount;
+    if (fits && indexes.includes(index)) shown.push(index);
+  }
+  return columnsShowing(shown, window);
+}
+
+/** The number of columns that shows where every log ends, and where any two first conflict. */
+export const essentialColumnCount = (window: LogWindowData): number =>
+  columnOf(columnsShowing([...essentialIndexes(window), window.last], window), window.last);
+
+/** The logs' ends come before their conflicts, because the last entries decide an election. */
+function essentialIndexes(window: LogWindowData): readonly Index[] {
+  const indexes = range(window.first, window.last + 1);
   const logs = window.rows.map((_, id) => indexes.flatMap((index) => entryAt(window, id, index) ?? []));
   const conflicts = logs.flatMap((log, id) =>
     logs
@@ -23,20 +44,7 @@ export function foldLogs(
           [],
       ),
   );
-  const ends = logs.flatMap((log) => log.at(-1)?.index ?? []);
-  const mostImportantFirst = new Set([
-    ...conflicts,
-    ...markedIndexes,
-    ...ends,
-    ...snapshotIndexes,
-    ...indexes.toReversed(),
-  ]);
-  const shown = [window.last];
-  for (const index of mostImportantFirst) {
-    const fits = columnOf(columnsShowing([...shown, index], window), window.last) <= columnCount;
-    if (fits && indexes.includes(index)) shown.push(index);
-  }
-  return columnsShowing(shown, window);
+  return [...logs.flatMap((log) => log.at(-1)?.index ?? []), ...conflicts];
 }
 
 function columnsShowing(indexes: readonly Index[], window: LogColumnRange): Required<FoldedColumns> {

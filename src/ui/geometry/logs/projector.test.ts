@@ -1,9 +1,12 @@
 import { range } from 'd3';
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { LogWindowData } from './cells.ts';
+import { foldLogs } from './folds.ts';
 import { fitRowsWithLanes } from './lanes.ts';
 import { projectorLogColumns, projectorLogRows, showsLogsInFull } from './projector.ts';
 import { spaceBelowCells } from './rows.ts';
+import type { LogColumnRange } from './table.ts';
 
 /** The space of the entries next to the cluster view, before the presentation is scaled up. */
 const [WIDTH, HEIGHT] = [404, 242];
@@ -65,4 +68,38 @@ test('five logs keep their commands beside both lanes of a repair and three line
   const { cellHeight } = fitRowsWithLanes(202, lanes, projectorLogRows);
   const window = logOfLength(6);
   expect(showsLogsInFull(projectorLogColumns(248, window, cellHeight).layout, window)).toBe(true);
+});
+
+/** Each log is a string of terms. */
+function windowOf(terms: readonly string[]): LogWindowData {
+  const flags = { command: 'x=1', committed: false, isOnMajority: false, willBeOverwritten: false };
+  const logs = ['', ...terms].map((log) => Array.from(log, (term, i) => ({ ...flags, index: i + 1, term: +term })));
+  const entries = logs.flat();
+  const last = Math.max(...terms.map(({ length }) => length));
+  const rows = logs.map((log) => log.map((entry) => entries.indexOf(entry)));
+  return { first: 1, last, longestLogLength: last, entries, rows };
+}
+
+function foldsOf(terms: readonly string[]): readonly LogColumnRange[] {
+  const window = windowOf(terms);
+  const { layout } = projectorLogColumns(246, window, projectorLogRows(HEIGHT, terms.length).cellHeight);
+  return foldLogs(window, layout.columnCount, []).folds;
+}
+
+test('on a 16:9 screen, Figure 7 has all twelve columns', () => {
+  const logs = ['1114455666', '111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333'];
+  expect(foldsOf(logs)).toEqual([]);
+});
+
+test('on a 16:9 screen, the last entries of five logs are in view wherever they end', () => {
+  const logs = fc.array(fc.tuple(fc.integer({ min: 1, max: 20 }), fc.nat(20)), { minLength: 5, maxLength: 5 });
+  fc.assert(
+    fc.property(logs, (lengths) => {
+      const terms = lengths.map(([shared, own], i) => '1'.repeat(shared) + String(i + 2).repeat(own));
+      const folds = foldsOf(terms);
+      expect(terms.filter(({ length }) => folds.some(({ first, last }) => first <= length && length <= last))).toEqual(
+        [],
+      );
+    }),
+  );
 });

@@ -2,6 +2,7 @@
 import { DIGIT_WIDTH, textWidth } from '../text-width.ts';
 import { CELL_GAP, commandTextsLongestFirst, type LogEntryData, type LogWindowData } from './cells.ts';
 import { type LogColumns, logColumns, requiredText } from './columns.ts';
+import { essentialColumnCount } from './folds.ts';
 import { type LogRowLayout, centeredRow } from './rows.ts';
 
 const ROW_HEIGHT = { min: 20, max: 52, scrolling: 26 };
@@ -17,6 +18,8 @@ const TERM_PADDING = 8;
 const WHOLE_LOG_LENGTH = 8;
 /** Enough for a conflict, the ends of two logs, and the folds between them. */
 const FOLDED_COLUMN_COUNT = 7;
+/** Cells give up this much of their least width if a log's end or a conflict would otherwise be hidden. */
+const SQUEEZE_WIDTH = 3;
 
 /** Rows that don't fit at their minimum height scroll. */
 export function projectorLogRows(availableHeight: number, serverCount: number): LogRowLayout {
@@ -44,21 +47,28 @@ export function projectorLogColumns(
     const layout = logColumns(availableWidth, window, { commands: 'ifAllFit', scale });
     if (!layout.termsOnly) return { textScale: scale, isStacked: false, layout };
   }
-  const isStacked = cellHeight >= STACKED_CELL_HEIGHT.min;
-  return { textScale: 1, isStacked, layout: narrowColumns(availableWidth, window, isStacked) };
+  const columnCount = narrowColumnCount(availableWidth, window);
+  const isStacked = cellHeight >= STACKED_CELL_HEIGHT.min && columnCount <= WHOLE_LOG_LENGTH;
+  return { textScale: 1, isStacked, layout: narrowColumns(availableWidth, columnCount, isStacked) };
 }
 
-function narrowColumns(
-  availableWidth: number,
-  { entries, longestLogLength }: LogWindowData,
-  isStacked: boolean,
-): LogColumns {
-  const widthWithGap = availableWidth + CELL_GAP;
+/** Logs that end or conflict in many places give up their commands, and get as many columns as fit. */
+function narrowColumnCount(availableWidth: number, window: LogWindowData): number {
+  const { entries, longestLogLength } = window;
   const widthOf = (number: number): number => String(number).length * DIGIT_WIDTH;
   const minCellWidth = Math.max(widthOf(longestLogLength), ...entries.map(({ term }) => widthOf(term) + TERM_PADDING));
+  const countOf = (cellWidth: number): number => Math.floor((availableWidth + CELL_GAP) / (cellWidth + CELL_GAP));
   const wantedCount = longestLogLength <= WHOLE_LOG_LENGTH ? longestLogLength : FOLDED_COLUMN_COUNT;
-  const columnCount = Math.min(wantedCount, Math.floor(widthWithGap / (minCellWidth + CELL_GAP)));
-  const columnPitch = Math.floor(widthWithGap / columnCount);
+  const essentialCount = essentialColumnCount(window);
+  const neededCount = essentialCount <= WHOLE_LOG_LENGTH ? essentialCount : longestLogLength;
+  return Math.max(
+    Math.min(wantedCount, countOf(minCellWidth)),
+    Math.min(neededCount, countOf(minCellWidth - SQUEEZE_WIDTH)),
+  );
+}
+
+function narrowColumns(availableWidth: number, columnCount: number, isStacked: boolean): LogColumns {
+  const columnPitch = Math.floor((availableWidth + CELL_GAP) / columnCount);
   const cellWidth = columnPitch - CELL_GAP;
   const fits = (text: string): boolean => isStacked && Math.floor(textWidth(text, COMMAND_FONT_SIZE)) <= cellWidth;
   const commandOf = (entry: LogEntryData): string => commandTextsLongestFirst(entry).find(fits) ?? '';

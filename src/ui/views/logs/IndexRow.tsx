@@ -30,7 +30,10 @@ export function IndexRow({
 }: IndexRowProps) {
   const { cellWidth } = layout;
   const { first: firstIndex, last: lastIndex, earlierEntriesColumnCount, columnPitch } = visible;
-  const labelInterval = Math.ceil((String(lastIndex).length * DIGIT_WIDTH + CELL_GAP) / columnPitch);
+  // Next to a fold, an index doesn't follow from its neighbors.
+  const labelInterval = visible.folds
+    ? 1
+    : Math.ceil((String(lastIndex).length * DIGIT_WIDTH + CELL_GAP) / columnPitch);
   const xOfIndex = (index: number) => (columnOf(visible, index) - originIndex) * columnPitch;
   // `cellProps(row, column)` places a cell in the grid for keyboard navigation. Column 0 is the row header. Entries
   // that have scrolled out of view are merged into column 1.

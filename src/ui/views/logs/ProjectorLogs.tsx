@@ -30,6 +30,8 @@ const MARGIN = 7;
 /** Has room for a pointer to the index after the last column. */
 const RIGHT_MARGIN = 12;
 const LABEL_FONT_SIZE = 15;
+/** Keeps the indexes apart above cells that are narrower than this. */
+const SMALL_LABELS = { fontSize: 13, belowCellWidth: 20 };
 const TERM_FONT_SIZE = 17;
 const MIN_ENTRIES_WIDTH = 60;
 
@@ -96,7 +98,7 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
   const fontSizes = {
     '--term-size': `${TERM_FONT_SIZE * textScale}px`,
     '--command-size': `${COMMAND_FONT_SIZE * textScale}px`,
-    '--label-size': `${LABEL_FONT_SIZE}px`,
+    '--label-size': `${layout.cellWidth < SMALL_LABELS.belowCellWidth ? SMALL_LABELS.fontSize : LABEL_FONT_SIZE}px`,
   };
   return (
     <section className={styles.logs} style={fontSizes as CSSProperties} aria-label={logsText.logs}>
