@@ -1,6 +1,7 @@
 import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
+import { findTextProblems } from '../../support/text-layout.ts';
 
 test('keeps the most recently chosen number of servers, and typing replaces an example', async ({ page }) => {
   const cluster = new ClusterPage(page);
@@ -126,6 +127,8 @@ test('typed logs are analyzed, validated and used to start a run', async ({ page
   });
 
   await test.step('a denied vote links to its rule, and the logs are kept', async () => {
+    await editor.getByRole('button', { name: 'Open rule' }).scrollIntoViewIfNeeded();
+    expect(await findTextProblems(page)).toEqual([]);
     await editor.getByRole('button', { name: 'Open rule' }).click();
     await expect(editor).toBeHidden();
     await expect(cluster.tab('Settings')).toHaveAttribute('aria-selected', 'true');
