@@ -1,4 +1,5 @@
 import type { Locator, Page } from 'playwright/test';
+import { EMPTY_SLOT_OPACITY } from '#design/entry-looks.ts';
 import { ClusterPage, SIDE_PANEL_TABS } from '../../support/cluster.ts';
 import { StepsPage } from '../../support/steps.ts';
 import { expect, test } from '../../support/test.ts';
@@ -291,6 +292,27 @@ test('in forced-colors mode, no text is drawn on a backplate of its own color', 
   await page.keyboard.press('Shift+S');
   await expect(page.getByRole('region', { name: 'Guided lessons' })).toBeVisible();
   expect(await findBackplatedText()).toEqual([]);
+});
+
+test('in forced-colors mode, an empty slot has no fill, and no text is on a pattern', async ({ page }) => {
+  await page.emulateMedia({ forcedColors: 'active' });
+  const paintsOf = (selector: string, property: 'fill' | 'stroke') =>
+    page
+      .locator(selector)
+      .evaluateAll((shapes, name) => [...new Set(shapes.map((shape) => getComputedStyle(shape)[name]))], property);
+  const emptySlots = `svg [fill-opacity="${EMPTY_SLOT_OPACITY}"]`;
+  async function expectPlainShapes(): Promise<void> {
+    await expect.poll(() => paintsOf(emptySlots, 'fill')).toEqual(['none']);
+    expect(await paintsOf(emptySlots, 'stroke')).not.toContain('none');
+    expect((await paintsOf('svg [data-term] *', 'fill')).join()).not.toContain('term-pattern');
+  }
+  await page.goto('#figure-8?view=cluster');
+  const cluster = new ClusterPage(page);
+  await expect(cluster.server(5)).toBeVisible();
+  await expectPlainShapes();
+  await cluster.switchToLive();
+  await expect(page.locator('[role=gridcell][data-state=missing]').first()).toBeVisible();
+  await expectPlainShapes();
 });
 
 test('with reduced motion nothing moves by itself, even in a lesson', async ({ page }) => {
