@@ -83,6 +83,8 @@ export interface Focus {
   readonly hidesTerms?: true;
   /** Likewise for the indexes above the logs. */
   readonly hidesIndexes?: true;
+  /** A message that a later one will overtake, which the manual clock can't foresee. Only for lessons. */
+  readonly overtakenMessage?: MessageId;
   /** Draws the waiting and delayed messages, as Step by step does. Files and links can't have it. */
   readonly showsWaitingMessages?: true;
   /** Set for a slide that shows the moment of a run as the Playground does. Files and links can't have it, or the next three. */

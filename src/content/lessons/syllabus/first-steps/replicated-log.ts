@@ -36,7 +36,12 @@ export const replicatedLog: Lesson = {
       slide: {
         headline: 'Two writes are on their way to the leader',
         caption: 'The write x=1 was sent first, but x=2 will reach S1 first.',
-        focus: { views: ['timeline', 'logs'], clients: [1], messages: [{ type: 'ClientRequest' }] },
+        focus: {
+          views: ['timeline', 'logs'],
+          clients: [1],
+          messages: [{ type: 'ClientRequest' }],
+          overtakenMessage: 9,
+        },
         relevantView: 'timeline',
       },
       question: {

@@ -110,8 +110,13 @@ export function resultOf(message: SceneMessage, servers: Scene['servers']): Reca
   return notes[0] ?? (keepsLog ? recapNote('log', 'event', OUTCOME_WORDING.alreadyHasEntries.note().action) : null);
 }
 
-/** Describes the messages in sentences, for screen readers and for a narrow picture. Equal messages share one. */
-export function messageSummaries({ messages: all }: Scene): readonly string[] {
+/** Describes the messages in sentences, for a narrow picture. Equal messages share one. */
+export function messageSummaries({ messages: shown, focus }: Scene): readonly string[] {
+  // A client's row already has a note about its latest request, which may be another one.
+  const all = shown.filter(
+    ({ type, status, client = 0 }) =>
+      type !== 'ClientRequest' || status !== 'delivered' || !focus.clients?.includes(client),
+  );
   function labelOf(message: SceneMessage): string {
     const [sender, recipient] = endpointNames(message);
     const label = messageLines(message).join(', ');

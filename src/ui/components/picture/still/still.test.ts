@@ -141,3 +141,17 @@ test.each([
     expect(rows.flatMap(({ entries }) => entries).every(({ look }) => look === 'unknown')).toBe(isHidden);
   },
 );
+
+test('on a phone, a client whose writes have arrived has one note', async () => {
+  const steps = [
+    { do: 'elect', server: 'S1', via: ['S2', 'S3'] },
+    { do: 'deliverAll', label: 'ready' },
+    ...['1', '2'].map((value) => ({ do: 'write', target: 'S1', key: 'x', value })),
+    ...['m10', 'm9'].map((message) => ({ do: 'deliver', message })),
+  ];
+  const focus: Focus = { views: ['logs'], clients: [1], messages: [{ type: 'ClientRequest' }] };
+  const scene = await sceneAfterSteps({ servers: 3, noop: false }, steps, { focus, showEventsSince: 'ready' });
+  const words = wordsIn(partsOf(scene, { width: 600, height: 440 }));
+  expect(words).toContain('Sent x=2 to S1');
+  expect(words).not.toContain('C1 sends');
+});

@@ -3,7 +3,7 @@ import type { TimedMessage } from '#scene/timeline-types.ts';
 import { wrapText, MIN_TEXT_SIZE } from '../geometry/text.ts';
 import { spotsAlong } from '../geometry/timeline/labels.ts';
 import { CLIENT_ENDPOINT } from '#ui/geometry/server-ids.ts';
-import { partitionBorders, type TimelinePlot } from './plot.ts';
+import { OVERTAKEN_DELAY_WIDTH, partitionBorders, type TimelinePlot } from './plot.ts';
 import { type Box, boxAround, insetBox, type Point, pointBetween } from '#ui/geometry/plane.ts';
 import { colorTermOfMessage } from '#design/term-colors.ts';
 import { Arrow, lineStyleOfMessage, strokeOf } from '../parts/Arrow.tsx';
@@ -119,7 +119,8 @@ function arrowOf(plot: TimelinePlot, message: TimedMessage, obstacles: readonly 
     return { x: pointX, y: y + side * Math.max(MIN_DISTANCE_FROM_ROW, ...covering.map(({ bottom }) => bottom - y)) };
   };
   const from = pointAtEdge(x(message.sent), fromY, direction);
-  const to = pointAtEdge(message.ended ? x(message.ended) : x(timeline.now) + IN_FLIGHT_WIDTH, toY, -direction);
+  const futureX = x(timeline.now) + IN_FLIGHT_WIDTH + (message.isOvertaken ? OVERTAKEN_DELAY_WIDTH : 0);
+  const to = pointAtEdge(message.ended ? x(message.ended) : futureX, toY, -direction);
   if (message.status !== 'lost') return { message, from, to };
   return { message, from, to: pointBetween(from, to, lossFraction(plot, { message, from, to }, direction)) };
 }

@@ -52,6 +52,8 @@ const MIN_ROW_HEIGHT_FOR_LARGE_SYMBOLS = 92;
 /** The room before the first instant and after the last one, for their symbols and for messages in flight. */
 const START_PADDING = 26;
 const END_PADDING = 44;
+/** An overtaken message ends this much later than the others in flight, so that their arrows cross. */
+export const OVERTAKEN_DELAY_WIDTH = 110;
 /** Trailing labels get at most this share of the plot. */
 const MAX_LABEL_SHARE = 0.4;
 
@@ -88,10 +90,9 @@ export function layOutPlot(scene: Scene, timeline: SceneTimeline, options: PlotO
         (scale(after) - scale(barStart)) * (fullWidth - END_PADDING) < labelWidth + 40,
     )
     .map((label) => (fullWidth - label.width) / Math.max(0.01, scale(label.after)));
-  const scaleWidth = Math.max(
-    (1 - MAX_LABEL_SHARE) * fullWidth,
-    Math.min(fullWidth - END_PADDING, ...scaleWidthLimits),
-  );
+  const endPadding =
+    END_PADDING + (timeline.messages.some(({ isOvertaken }) => isOvertaken) ? OVERTAKEN_DELAY_WIDTH : 0);
+  const scaleWidth = Math.max((1 - MAX_LABEL_SHARE) * fullWidth, Math.min(fullWidth - endPadding, ...scaleWidthLimits));
   return {
     ...rows,
     timeline,

@@ -1,9 +1,10 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
+import { findLesson } from '#content/lessons/index.ts';
 import type { Focus } from '#formats/focus.ts';
 import type { Scene } from '#scene/types.ts';
-import { describePicture, sceneOfScenario } from '../testing/scenario-scenes.ts';
+import { describePicture, sceneAfterSteps, sceneOfScenario } from '../testing/scenario-scenes.ts';
 import { TimelinePicture } from './TimelinePicture.tsx';
 
 const timelineScene = (
@@ -90,4 +91,26 @@ test('a response that crosses another server’s row names its sender', async ()
   expect(texts).toContain('S1: try S3');
   expect(texts).not.toContain('Response: x=2');
   expect(textsOf(scene)).toContain('Response: x=2');
+});
+
+test('the arrow of a write that a later one will overtake ends after that one’s', async () => {
+  const { focus } = findLesson('an-ordered-log')!.steps.find(({ id }) => id === 'two-writes')!.slide!;
+  const steps = [
+    { do: 'elect', server: 'S1', via: ['S2', 'S3'] },
+    { do: 'deliverAll', label: 'ready' },
+    ...['1', '2'].map((value) => ({ do: 'write', target: 'S1', key: 'x', value })),
+  ];
+  const scene = await sceneAfterSteps({ servers: 3, noop: false }, steps, { focus, showEventsSince: 'ready' });
+  const size = { width: 600, height: 440 };
+  const markup = renderToStaticMarkup(createElement(TimelinePicture, { scene, ...size, hidesAnswerSpoilers: true }));
+  const arrows = markup.matchAll(
+    /"message:ClientRequest.*?translate\(([\d.]+) [\d.]+\) rotate\(([-\d.]+)\).*?d="M([\d.]+),0l/g,
+  );
+  const [first, second] = Array.from(arrows, ([, x, degrees, length]) => ({
+    start: Number(x),
+    end: Number(x) + Number(length) * Math.cos((Number(degrees) * Math.PI) / 180),
+  }));
+  expect(first!.start).toBeLessThan(second!.start);
+  expect(first!.end).toBeGreaterThan(second!.end + 50);
+  expect(first!.end).toBeLessThan(size.width);
 });
