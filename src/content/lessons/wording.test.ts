@@ -1,5 +1,6 @@
 /** Checks on the teaching text of the lessons, the quiz, the glossary and the scenario library. */
 import { expect, test } from 'vitest';
+import type { AnswerOption } from '#formats/multiple-choice.ts';
 import { SCENARIO_LIBRARY } from '../scenarios/index.ts';
 import { proseToPlainText, RULE_ID } from '#formats/prose.ts';
 import { parseValidScenario } from '#formats/scenario/testing/scenarios.ts';
@@ -61,6 +62,19 @@ test('text cites a rule by its id only in a form that slides and handouts can le
   const hasRuleId = (text: string): boolean => new RegExp(RULE_ID).test(text);
   expect(sentences.some(hasRuleId)).toBe(true);
   expect(sentences.map(proseToPlainText).filter(hasRuleId)).toEqual([]);
+});
+
+// A correction is the first text after a wrong answer, so a pronoun has nothing to refer to.
+test('no correction begins with a pronoun', () => {
+  const scenarios = SCENARIO_LIBRARY.map(({ text }): unknown => JSON.parse(text));
+  const corrections: string[] = [];
+  JSON.stringify([LESSONS, tour, QUIZ, scenarios], (field, value: unknown) => {
+    if (field === 'answers' || field === 'wrongAnswerFeedback')
+      for (const { right, because } of value as AnswerOption[]) if (!right && because) corrections.push(because);
+    return value;
+  });
+  expect(corrections.length).toBeGreaterThan(500);
+  expect(corrections.filter((text) => /^(?:It|They|That|Those) /.test(text))).toEqual([]);
 });
 
 // Figure 8 refutes this sentence, unless it is limited to an entry that the leader created.

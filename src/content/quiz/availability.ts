@@ -76,7 +76,7 @@ export const availability: readonly QuizItem[] = [
             text: 'The leader steps down after an election timeout',
             misconception: 'In basic Raft, a leader checks that its followers are still replying.',
             because:
-              'The CheckQuorum extension makes a leader check that a majority is still replying (dissertation §6.2). This check is not part of Figure 2.',
+              'In Figure 2, a leader does not check whether a majority is still replying. That check is the CheckQuorum extension (dissertation §6.2).',
           },
           {
             text: 'The leader keeps its role, but writes hang',
@@ -133,7 +133,7 @@ export const availability: readonly QuizItem[] = [
             text: 'S4 steps down after an election timeout',
             misconception: 'PreVote makes a leader check that it can still reach a majority.',
             because:
-              'It is CheckQuorum, not PreVote, that makes a leader check whether it can reach a majority. PreVote applies to servers that are about to start an election, not to the leader.',
+              'CheckQuorum, not PreVote, makes a leader check whether it can reach a majority. PreVote applies to servers that are about to start an election, not to the leader.',
           },
         ],
       },

@@ -29,8 +29,7 @@ export const leases: readonly QuizItem[] = [
           {
             text: 'Not start an election, although it may vote',
             misconception: 'A new leader is not elected until a majority of the servers have timed out.',
-            because:
-              'One timeout is enough. A server that missed the heartbeat can start an election and win it with S2’s vote.',
+            because: 'A server that missed the heartbeat can start an election and win it with S2’s vote.',
           },
           {
             text: 'Neither start an election nor grant a vote',
@@ -88,7 +87,7 @@ export const leases: readonly QuizItem[] = [
             text: 'Both ReadIndex reads and lease reads',
             misconception: 'A leader notices when it has been suspended.',
             because:
-              'The leader’s clock shows that no time has passed, so the leader trusts a lease that has actually expired.',
+              'After a suspension, the leader’s clock shows that no time has passed, so the leader trusts a lease that has actually expired.',
           },
           {
             text: 'Neither ReadIndex reads nor lease reads',

@@ -67,7 +67,7 @@ export const logMatching: readonly QuizItem[] = [
             text: '1 1 1 and 1 2',
             misconception: 'Two logs cannot have different terms at the same index.',
             because:
-              'They can. The leader of term 1 may not have replicated entries 2 and 3, and the leader of term 2 then created its own entry 2.',
+              'These two logs can exist together. The leader of term 1 may not have replicated entries 2 and 3, and the leader of term 2 then created its own entry 2.',
           },
           {
             text: '1 1 3 and 1 2 2',
@@ -119,7 +119,7 @@ export const logMatching: readonly QuizItem[] = [
             text: 'It stores the entry at index 4, because it has an entry 3',
             misconception: 'The consistency check just looks for a gap in the log.',
             because:
-              'The check also compares terms. Storing the entry would give two logs the same entry 4 after different entries 3, which violates Log Matching.',
+              'The consistency check also compares terms. Storing the entry would give two logs the same entry 4 after different entries 3, which violates Log Matching.',
           },
           {
             text: 'It appends the entry to the end of its log',

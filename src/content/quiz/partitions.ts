@@ -125,7 +125,7 @@ export const partitions: readonly QuizItem[] = [
             text: 'Only if their terms are different',
             misconception: 'Two leaders can share the work within one term.',
             because:
-              'Each term has at most one leader. Servers use term numbers to tell a stale leader from the current one.',
+              'Two leaders in different terms are normal, but each term has at most one leader. Servers use term numbers to tell a stale leader from the current one.',
           },
           {
             text: 'No, whatever their terms are',
@@ -157,7 +157,7 @@ export const partitions: readonly QuizItem[] = [
           {
             text: 'Neither S1 nor S4',
             misconception: 'Two leaders must negotiate before either one can continue.',
-            because: 'Leaders never negotiate. When a leader sees a higher term, it steps down.',
+            because: 'S4 cannot block S1, which has the higher term. When a leader sees a higher term, it steps down.',
           },
         ],
       },

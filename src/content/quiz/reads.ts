@@ -123,7 +123,7 @@ export const reads: readonly QuizItem[] = [
             text: 'Yes, because the replies are recent',
             misconception: 'A reply that has just arrived reflects the sender’s current state.',
             because:
-              'The reply may have been delayed in the network, and its sender may have voted for a new leader since sending it.',
+              'A reply may have been delayed in the network, and its sender may have voted for a new leader since sending it.',
           },
           {
             text: 'No, it needs a new round of heartbeats',

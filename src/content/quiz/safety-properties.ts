@@ -15,7 +15,8 @@ export const safetyProperties: readonly QuizItem[] = [
           {
             text: 'Election timeouts are chosen at random',
             misconception: 'Randomized timeouts keep two candidates from running in one term.',
-            because: 'They make that rare, but not impossible. Election Safety holds with any timeouts.',
+            because:
+              'Random timeouts make two candidates in one term rare, but not impossible. Election Safety holds with any timeouts.',
           },
           {
             text: 'A server grants one vote per term, even across restarts',
@@ -95,7 +96,7 @@ export const safetyProperties: readonly QuizItem[] = [
             text: 'Yes, because S1 created the entry as a leader',
             misconception: 'A server must keep every entry that it created.',
             because:
-              'The property restricts a server while it is the leader. A follower deletes any entry that conflicts with its leader’s log.',
+              'Leader Append-Only restricts a server only while it is the leader. A follower deletes any entry that conflicts with its leader’s log.',
           },
           {
             text: 'Yes, unless S1 crashed and restarted in between',
@@ -129,7 +130,7 @@ export const safetyProperties: readonly QuizItem[] = [
             text: 'Every server that is in the leader state',
             misconception: 'A server in the leader state is the most recent leader.',
             because:
-              'The leader of term 3 may be partitioned and still consider itself the leader. The property covers later terms.',
+              'Leader Completeness covers only the leaders of later terms. The leader of term 3 may be partitioned and still consider itself the leader.',
           },
           {
             text: 'Every candidate in term 5 or later',
@@ -146,7 +147,7 @@ export const safetyProperties: readonly QuizItem[] = [
           {
             text: 'Every voter for the leader of term 5',
             misconception: 'Every server in a winning majority has all committed entries.',
-            because: 'At least one server in that majority has the entry, but the others may lag.',
+            because: 'Some of the voters may lag and lack the entry, although at least one of them has it.',
           },
         ],
       },
@@ -163,7 +164,7 @@ export const safetyProperties: readonly QuizItem[] = [
             text: 'It fetches the entry from a majority after it wins',
             misconception: 'A new leader recovers missing entries before it starts to work.',
             because:
-              'Some consensus algorithms do that, but Raft avoids the step by restricting which servers can win (§5.4.1).',
+              'A Raft leader does not fetch entries. Some consensus algorithms need that step, but Raft avoids it by restricting which servers can win (§5.4.1).',
           },
           {
             text: 'It already had the entry, or it would not have won',
@@ -271,7 +272,7 @@ export const safetyProperties: readonly QuizItem[] = [
             text: 'S1 stores the command x=3 at index 3',
             misconception: 'All logs must agree at an index once any server has applied it.',
             because:
-              'S1 may still have an uncommitted entry from an earlier term. That entry will be replaced before S1 applies index 3.',
+              'State Machine Safety is about applied entries, and S1 may still store an uncommitted entry from an earlier term. That entry will be replaced before S1 applies index 3.',
           },
           {
             text: 'S1 has applied nothing beyond index 1',

@@ -35,7 +35,7 @@ export const systemModel: readonly QuizItem[] = [
             text: 'Ten servers',
             misconception: 'Raft needs 3f + 1 servers to tolerate f crashes.',
             because:
-              'That is the bound for Byzantine faults, in which servers can lie. Raft assumes that servers fail by stopping, so 2f + 1 are enough.',
+              'Ten servers, or 3f + 1, are needed only for Byzantine faults, in which servers can lie. Raft assumes that servers fail by stopping, so 2f + 1 are enough.',
           },
         ],
       },
@@ -57,7 +57,7 @@ export const systemModel: readonly QuizItem[] = [
             text: 'The committed entries that the survivors lack',
             misconception: 'Raft is safe only while a majority is running.',
             because:
-              'Those entries are on the disks of the crashed servers. The two survivors cannot elect a leader that would overwrite them.',
+              'The entries that the survivors lack are still on the disks of the crashed servers. The two survivors cannot elect a leader that would overwrite them.',
           },
         ],
       },
@@ -102,13 +102,13 @@ export const systemModel: readonly QuizItem[] = [
             text: 'Yes, because five servers tolerate two failures',
             misconception: 'A server that lies is no worse than a server that crashes.',
             because:
-              'Five servers tolerate two crashes. A crashed server sends nothing, but this server can send false votes, acknowledgments and entries.',
+              'Five servers tolerate two crashes, but not one server that lies. A crashed server sends nothing, but this server can send false votes, acknowledgments and entries.',
           },
           {
             text: 'Yes, as long as that server is not the leader now',
             misconception: 'A follower has no way to affect the other servers’ logs.',
             because:
-              'The server can claim a higher term and a more up-to-date log, win an election, and then overwrite entries.',
+              'The attacker’s server can claim a higher term and a more up-to-date log, win an election, and then overwrite entries.',
           },
           {
             text: 'No, because servers trust the messages they get',
@@ -152,7 +152,8 @@ export const systemModel: readonly QuizItem[] = [
           {
             text: 'Each server draws a token when it applies the entry',
             misconception: 'The same command has the same result on every server.',
-            because: 'That holds only for a deterministic command. Each server would draw a different token.',
+            because:
+              'Each server would draw a different token. A command has the same result on every server only if it is deterministic.',
           },
           {
             text: 'The leader draws a token when it applies the entry',
@@ -182,7 +183,7 @@ export const systemModel: readonly QuizItem[] = [
             text: 'Each term has at most one leader',
             misconception: 'Randomized timeouts are what prevents two leaders in a term.',
             because:
-              'That follows from one vote per server and term, and from overlapping majorities. Neither involves a clock.',
+              'Election Safety follows from one vote per server and term, and from overlapping majorities. Neither involves a clock.',
           },
           {
             text: 'A leader is eventually elected',
@@ -193,7 +194,8 @@ export const systemModel: readonly QuizItem[] = [
           {
             text: 'A committed entry is never overwritten',
             misconception: 'A late message from an old leader can undo a commit.',
-            because: 'A server rejects a request from an earlier term, however late it arrives.',
+            because:
+              'A delay cannot cause a committed entry to be overwritten. A server rejects a request from an earlier term, however late it arrives.',
           },
           {
             text: 'Servers apply commands in the same order',

@@ -44,7 +44,7 @@ export const checkQuorumLesson: Lesson = {
               text: 'Remain the leader',
               misconception: 'A leader steps down only when it sees a higher term.',
               because:
-                'In basic Raft (Figure 2), a leader stays in place until it sees a higher term. With CheckQuorum, a leader also steps down when a majority stops replying.',
+                'With CheckQuorum, a leader steps down when a majority stops replying. In basic Raft (Figure 2), it would stay in place until it saw a higher term.',
             },
             { text: 'Step down in term 1', right: true },
             {

@@ -119,7 +119,7 @@ export const leadershipTransfer: Lesson = {
               text: 'About the same time',
               misconception: 'Most of the time without a leader is spent on the election itself.',
               because:
-                'The election took about 15 ms. Before the election could start, a follower had to wait for its election timer to expire.',
+                'After the crash, a follower first had to wait for its election timer to expire. The election itself took about 15 ms.',
             },
             { text: 'Over ten times as long', right: true },
             {

@@ -110,7 +110,8 @@ export const leases: Lesson = {
             {
               answer: 3,
               misconception: 'A lease expires at the same instant from every server’s point of view.',
-              because: 'S1 measures its lease with its own clock, which shows that about 60 ms have passed.',
+              because:
+                'S1 believes that it holds a lease too, because its own clock shows that only about 60 ms have passed.',
             },
             {
               answer: 1,
@@ -212,9 +213,7 @@ export const leases: Lesson = {
               answer: 1,
               misconception: 'A follower that has just heard from the leader does not vote for another server.',
               because:
-                'That behavior is leader stickiness, which the paper adds in §6. It is not part of the basic algorithm ' +
-                'in Figure 2, and it is turned off here. S2 sees a higher term and an up-to-date log, so it grants its ' +
-                'vote.',
+                'S2 sees a higher term and an up-to-date log, so it grants its vote to S3. Leader stickiness (§6) would prevent that vote, but it is not part of Figure 2, and it is turned off here.',
             },
             {
               answer: 3,

@@ -146,8 +146,7 @@ export const readIndexLesson: Lesson = {
               answer: '1 1 2 2 2',
               misconception: 'A linearizable read needs a log entry.',
               because:
-                'A leader puts a read in the log to prove that no newer leader has replaced it. A round of ' +
-                'heartbeats proves the same thing.',
+                'ReadIndex adds no entry to the log. A round of heartbeats is enough to prove that no newer leader has replaced S3.',
             },
           ],
         },

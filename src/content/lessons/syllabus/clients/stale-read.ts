@@ -47,8 +47,7 @@ export const staleRead: Lesson = {
               text: 'The read must return “no value”',
               misconception: 'A write takes effect when the client receives the response.',
               because:
-                'A write takes effect no later than the moment when the client receives the response. The write may take effect ' +
-                'earlier, and then an overlapping read can return the new value.',
+                'A write can take effect before the client receives the response, and then an overlapping read can return the new value.',
             },
             { text: 'Either result is correct', right: true },
           ],

@@ -181,7 +181,7 @@ export const electionRestriction: Lesson = {
               detail: 'S1’s current term is higher.',
               misconception: 'The candidate’s current term shows how up-to-date its log is.',
               because:
-                'A candidate raises its term just by timing out. The comparison uses the term of its last entry.',
+                'A voter compares the terms of the last entries. A candidate raises its current term just by timing out.',
             },
             { text: 'No', detail: 'S1’s last term is earlier.', right: true },
             {
@@ -189,7 +189,7 @@ export const electionRestriction: Lesson = {
               detail: 'S3 already voted for S2.',
               misconception: 'A vote for a candidate remains binding in later terms.',
               because:
-                'That vote was for term 2, and S3 can vote again in term 3. S3 denies its vote because of S1’s log.',
+                'S3 voted for S2 in term 2, but it can vote again in term 3. S3 denies its vote because of S1’s log.',
             },
           ],
         },

@@ -98,18 +98,17 @@ export const majorities: Lesson = {
             {
               answer: 1,
               misconception: 'An entry is committed as soon as the leader has stored it.',
-              because:
-                'If S1 had the only copy of x=2 and crashed, x=2 could be lost. One server out of five is not a majority.',
+              because: 'One copy of x=2 is not a majority of five, and could be lost with S1.',
             },
             {
               answer: [1, 2],
               misconception: 'A majority of the servers that are up is enough.',
-              because: 'Two copies of x=2 are not a majority of five, even while two servers are down.',
+              because: 'Two copies are not a majority of five, even while two servers are down.',
             },
             {
               answer: [1, 3],
               misconception: 'A majority of the servers that are up is enough.',
-              because: 'Two copies of x=2 are not a majority of five, even while two servers are down.',
+              because: 'Two copies are not a majority of five, even while two servers are down.',
             },
             {
               answer: [2, 3],

@@ -116,7 +116,8 @@ export const unreachableLeader: Lesson = {
             {
               answer: [1, 2],
               misconception: 'The servers on the smaller side of a partition know that they are in the minority.',
-              because: 'Nothing tells S1 and S2 about the partition. S1 remains a leader, and S2 remains its follower.',
+              because:
+                'S1 still sends heartbeats, and S2 still receives them. Nothing tells S1 and S2 about the partition.',
             },
             {
               answer: [1, 3, 4, 5],

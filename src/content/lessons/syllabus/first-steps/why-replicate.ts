@@ -86,8 +86,7 @@ export const whyReplicate: Lesson = {
             {
               answer: [1],
               misconception: 'The leader keeps the data, and the followers sit idle until it fails.',
-              because:
-                'S2 and S3 store x=5 right away. After S1 crashes, it would be too late to copy the data from S1.',
+              because: 'S2 and S3 store x=5 right away, in case S1 crashes later.',
             },
             {
               answer: [1, 2],
@@ -108,12 +107,13 @@ export const whyReplicate: Lesson = {
         },
         playUntilMarker: 'three-stored',
         because:
-          'The leader stores each write and sends it to every follower in an AppendEntries RPC (remote procedure call: a request and its reply). Each copy is called a replica.',
+          'The leader stores each write and sends it to every follower. Each copy is called a replica. The message is an AppendEntries RPC (remote procedure call: a request and its reply).',
         answerSlide: {
           headline: 'S1 replicates x=5 to S2 and S3',
           caption:
             'S1 sends x=5 in an AppendEntries RPC (remote procedure call: a request and its reply). Each copy is called a replica.',
           introduces: ['replica', 'AppendEntries', 'RPC'],
+          relevantView: 'logs',
           focus: {
             views: ['cluster', 'logs'],
             clients: [1],

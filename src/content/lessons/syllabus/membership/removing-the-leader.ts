@@ -87,7 +87,7 @@ export const removingTheLeader: Lesson = {
               misconception:
                 'Even with the rule turned off, a leader that removes itself stays the leader until the other servers have C_new.',
               because:
-                'S1 would complete the change if the rule were turned on. In this run, S1 steps down immediately after every election that it wins.',
+                'In this run, S1 steps down immediately after every election that it wins. S1 would complete the change if it remained the leader.',
             },
           ],
         },

@@ -118,13 +118,13 @@ export const deposedLeader: Lesson = {
               answer: 2,
               misconception: 'A server that accepted x=1 from S1 will also accept y=2.',
               because:
-                'S2 accepted x=1 before it started its own election. S2 is now in term 2, so it rejects RPCs from term 1.',
+                'S2 is now in term 2, so it rejects RPCs from term 1. S2 accepted x=1 before it started its own election.',
             },
             {
               answer: [2, 3],
               misconception: 'A server that accepted x=1 from S1 will also accept y=2.',
               because:
-                'S2 accepted x=1 before it started its own election. S2 is now in term 2, so it rejects RPCs from term 1.',
+                'S2 is now in term 2, so it rejects RPCs from term 1. S2 accepted x=1 before it started its own election.',
             },
             {
               answer: 4,

@@ -152,7 +152,7 @@ export const persistentState: Lesson = {
             {
               answer: 1,
               misconception: 'commitIndex must survive a restart.',
-              because: 'x=1 stays committed even if no server remembers that it is.',
+              because: 'The crash erases S1’s commitIndex. x=1 is still committed, but S1 no longer knows that.',
             },
           ],
         },

@@ -118,7 +118,7 @@ export const figure8: Lesson = {
               detail: 'Entry 2 is from term 2.',
               misconception: 'The leader still checks the entry’s term in this run.',
               because:
-                'A correct Raft leader would wait. In this run, the current-term check is turned off, so S1 advanced commitIndex immediately.',
+                'The current-term check is turned off in this run, so S1 advanced commitIndex immediately. A correct Raft leader would wait.',
             },
           ],
         },

@@ -105,18 +105,20 @@ export const logMatching: Lesson = {
             {
               text: '1, 1, 1, 1',
               misconception: 'No server can have a longer log than the leader.',
-              because: 'The leader of term 1 could have appended three entries that reached no other server.',
+              because:
+                'This log is possible: the leader of term 1 could have appended three entries that reached no other server.',
             },
             { text: '1, 3, 3', right: true },
             {
               text: '1, 2',
               misconception: 'Log Matching requires all logs to be identical.',
-              because: 'A follower can lag behind. S2 has exactly this log.',
+              because: 'This log is possible: a follower can lag behind, and S2 has exactly this log.',
             },
             {
               text: '1, 2, 2',
               misconception: 'Two logs cannot have different terms at the same index.',
-              because: 'The leader of term 2 could have appended one more entry that reached no other server.',
+              because:
+                'This log is possible: the leader of term 2 could have appended one more entry that reached no other server.',
             },
           ],
         },

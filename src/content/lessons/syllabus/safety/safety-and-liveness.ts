@@ -115,17 +115,18 @@ export const safetyAndLiveness: Lesson = {
             {
               text: 'Timing out far too early',
               misconception: 'Needless elections can lose committed entries.',
-              because: 'Every winner still has to pass the election restriction.',
+              because:
+                'Early timeouts cause needless elections, but every winner still has to pass the election restriction.',
             },
             {
               text: 'Denying every vote request',
               misconception: 'A cluster without a leader loses data.',
-              because: 'No candidate wins, but every log stays as it is.',
+              because: 'If every vote is denied, no candidate wins, but every log stays as it is.',
             },
             {
               text: 'Dropping half of all messages',
               misconception: 'Safety depends on a reliable network.',
-              because: 'The safety argument allows any message to be lost.',
+              because: 'Lost messages can only hold up progress. The safety argument allows any message to be lost.',
             },
           ],
         },
@@ -136,6 +137,7 @@ export const safetyAndLiveness: Lesson = {
           headline: 'Timing affects liveness, but never safety',
           caption:
             'A server that hangs or times out too often can stop progress. A server that votes twice in a term, or obeys a leader with a stale term, can violate safety.',
+          relevantView: 'logs',
         },
       },
       modelCheckerClaims: ['committed-entries-never-conflict'],

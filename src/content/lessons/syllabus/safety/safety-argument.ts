@@ -58,7 +58,7 @@ export const safetyArgument: Lesson = {
             {
               text: 'The election restriction',
               misconception: 'The election restriction chooses between candidates with equal logs.',
-              because: 'Every log is empty, so S5’s log is as up-to-date as S3’s.',
+              because: 'The election restriction allows this vote, because both logs are empty.',
             },
             {
               text: 'The consistency check',
@@ -135,17 +135,17 @@ export const safetyArgument: Lesson = {
             {
               text: 'The commit rule',
               misconception: 'Log Matching is about committed entries only.',
-              because: 'It holds for uncommitted entries too.',
+              because: 'The commit rule compares no logs, and Log Matching holds for uncommitted entries too.',
             },
             {
               text: 'The election restriction',
               misconception: 'Voters compare their whole logs with the candidate’s.',
-              because: 'A voter compares just the last entries, and changes no log.',
+              because: 'The election restriction compares just the last entries, and changes no log.',
             },
             {
               text: 'One vote per term',
               misconception: 'A single leader per term is enough to make logs match.',
-              because: 'A follower can still have different entries from an earlier leader.',
+              because: 'Even with one leader per term, a follower can have different entries from an earlier leader.',
             },
           ],
         },
@@ -265,17 +265,17 @@ export const safetyArgument: Lesson = {
             {
               text: 'The consistency check',
               misconception: 'An empty log fails the consistency check.',
-              because: 'x=1 is the first entry, so there is no previous entry to compare.',
+              because: 'The consistency check would pass, because x=1 has no previous entry to compare.',
             },
             {
               text: 'The election restriction',
               misconception: 'The election restriction applies to AppendEntries.',
-              because: 'It applies only to RequestVote.',
+              because: 'The election restriction applies only to RequestVote.',
             },
             {
               text: 'The commit rule',
               misconception: 'A follower checks whether an entry is committed before storing it.',
-              because: 'The commit rule says when a leader advances commitIndex.',
+              because: 'The commit rule says when a leader advances commitIndex, not what a follower stores.',
             },
           ],
         },
@@ -326,7 +326,7 @@ export const safetyArgument: Lesson = {
             {
               text: 'Stale terms are rejected',
               misconception: 'A candidate with an old log has a stale term.',
-              because: 'S5’s request is from term 2, the latest term.',
+              because: 'S5’s request is not stale: it is from term 2, the latest term.',
             },
           ],
         },
@@ -390,17 +390,17 @@ export const safetyArgument: Lesson = {
             {
               text: 'The election restriction',
               misconception: 'The election restriction protects every entry on a majority.',
-              because: 'S5’s log ends in the latest term, so it passes the election restriction.',
+              because: 'The election restriction does not stop S5, whose log ends in the latest term.',
             },
             {
               text: 'One vote per term',
               misconception: 'A vote in one term is binding in later terms.',
-              because: 'S5 can get new votes in term 5.',
+              because: 'A vote is for one term only, so S5 can get new votes in term 5.',
             },
             {
               text: 'Stale terms are rejected',
               misconception: 'A follower rejects entries from earlier terms.',
-              because: 'The rule is about the request’s term. S1 sent x=A in a request from term 4.',
+              because: 'S1’s request is not stale: x=A is from an earlier term, but S1 sent it in term 4.',
             },
           ],
         },
@@ -456,7 +456,7 @@ export const safetyArgument: Lesson = {
             {
               text: 'Once the leader sends it',
               misconception: 'A leader sends an entry after it is committed.',
-              because: 'The leader sends an entry in order to get it committed.',
+              because: 'An entry that the leader sends may not be committed yet, so it could still be overwritten.',
             },
           ],
         },
