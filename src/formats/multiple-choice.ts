@@ -21,7 +21,7 @@ export interface AnswerOption {
 export interface WrongAnswerFeedback {
   /** What a reader who gives this answer believes: "The servers compare the candidates." */
   readonly misconception: string;
-  /** Why the belief is false. */
+  /** Why the answer is wrong. It is shown first and without the misconception, so it must make sense by itself. */
   readonly because: string;
 }
 

@@ -2,6 +2,8 @@ import { join } from 'node:path';
 import type { Page, ViewportSize } from 'playwright/test';
 import { runnerImport } from 'vite';
 import { lessonFromScenario } from '#content/lessons/from-scenario.ts';
+import { CORE_COURSE_ID } from '#content/lessons/next-lesson.ts';
+import { createLessonPlans } from '#content/lessons/plans.ts';
 import { SYLLABUS_TOPICS } from '#content/lessons/topics.ts';
 import type { AnswerPrompt, Lesson } from '#content/lessons/types.ts';
 import type { LibraryScenario } from '#content/scenarios/index.ts';
@@ -54,6 +56,42 @@ for (const { id: topic } of SYLLABUS_TOPICS)
     expect(problems).toEqual([]);
   });
 
+test('on a phone, every foreseen mistake of the core course has the first sentence of its correction in view', async ({
+  page,
+}) => {
+  test.slow();
+  await page.setViewportSize(PHONE);
+  const { lessonIds } = createLessonPlans(lessons).find(({ id }) => id === CORE_COURSE_ID)!;
+  const mistakes = lessons
+    .filter(({ id }) => lessonIds.includes(id))
+    .flatMap(({ id, steps }) =>
+      steps.flatMap(({ id: stepId, question }, i) =>
+        (question ? foreseenMistakes(page, question.prompt) : []).map((enter, mistake) => ({
+          link: `lesson/${id}/${stepId}`,
+          step: i + 1,
+          mistake,
+          enter,
+        })),
+      ),
+    );
+  expect(mistakes.length).toBeGreaterThan(60);
+  const problems: string[] = [];
+  let round = -1;
+  for (const { link, step, mistake, enter } of mistakes.toSorted((a, b) => a.mistake - b.mistake)) {
+    if (mistake > round) await forgetAnswers(page);
+    round = mistake;
+    await page.goto(`./#${link}`);
+    await page.evaluate(inspectStep, { step, phase: 'asking' });
+    await enter();
+    await submitAnswer(page);
+    const { outOfView } = await page.evaluate(inspectStep, { step, phase: 'explaining' });
+    if (!(await page.locator('[data-correction]').evaluate(isFirstSentenceInView))) outOfView.push('the correction');
+    problems.push(...outOfView.map((name) => `${link}, mistake ${mistake + 1}: ${name} is not in view`));
+  }
+  await forgetAnswers(page);
+  expect(problems).toEqual([]);
+});
+
 test('on a phone, every question of a story is in view with its picture and its options', async ({ page }) => {
   test.slow();
   expect(await sweepQuestions(page, './', await storyQuestions(), [PHONE])).toEqual([]);
@@ -74,6 +112,12 @@ for (const kind of ['lesson', 'story'])
         expect.arrayOf(expect.stringMatching(/: an option, until the user follows the cue, is not in view$/)),
       );
   });
+
+/** A lesson keeps its answers. The app is left first, so that it can't store them again. */
+async function forgetAnswers(page: Page): Promise<void> {
+  await page.goto('./lessons/index.html');
+  await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()));
+}
 
 interface LinkedQuestion {
   readonly link: string;
@@ -161,13 +205,57 @@ async function checkSizes(
   return problems;
 }
 
+const ANSWER_CONTROLS = '[data-prompt] :is(button, input)';
+
 /** A wrong answer gets the longest feedback. */
 async function submitWrongAnswer(page: Page, prompt: AnswerPrompt): Promise<void> {
-  const controls = page.locator('[data-prompt] :is(button, input)');
+  const controls = page.locator(ANSWER_CONTROLS);
   if (prompt.kind === 'log' || prompt.kind === 'number') await page.locator('[data-typed-answer]').fill('987');
   else await controls.nth(await controls.evaluateAll(findWrongOption, prompt)).dispatchEvent('click');
+  await submitAnswer(page);
+}
+
+async function submitAnswer(page: Page): Promise<void> {
   await page.keyboard.press('Enter');
   await page.waitForFunction(skipToExplanation);
+}
+
+/** Returns a function that enters the answer, for each wrong answer that has its own correction. */
+function foreseenMistakes(page: Page, prompt: AnswerPrompt): readonly (() => Promise<void>)[] {
+  const controls = page.locator(ANSWER_CONTROLS);
+  switch (prompt.kind) {
+    case 'choice':
+      return prompt.answers.flatMap(({ right }, i) => (right ? [] : () => controls.nth(i).dispatchEvent('click')));
+    case 'server':
+      return (prompt.wrongAnswerFeedback ?? []).map(({ answer }) => async () => {
+        for (const id of [answer].flat()) await controls.filter({ hasText: `S${id}` }).dispatchEvent('click');
+      });
+    case 'log':
+    case 'number':
+      return (prompt.wrongAnswerFeedback ?? []).map(
+        ({ answer }) =>
+          () =>
+            page.locator('[data-typed-answer]').fill(String(answer)),
+      );
+    default:
+      return [];
+  }
+}
+
+/** Runs in the page. */
+function isFirstSentenceInView(paragraph: Element): boolean {
+  const sentence = new Range();
+  sentence.selectNodeContents(paragraph);
+  const texts = document.createTreeWalker(paragraph, NodeFilter.SHOW_TEXT);
+  for (let text; (text = texts.nextNode());) {
+    const period = text.textContent!.search(/\.(\s|$)/);
+    if (period < 0) continue;
+    sentence.setEnd(text, period + 1);
+    break;
+  }
+  const { top, bottom } = sentence.getBoundingClientRect();
+  const limit = paragraph.closest('#viewer-text')!.getBoundingClientRect();
+  return top >= limit.top && bottom <= limit.bottom + 1;
 }
 
 /** Runs in the page, in every frame. Watching the outcome would take most of the sweep's time. */

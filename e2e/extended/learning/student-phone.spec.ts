@@ -18,10 +18,15 @@ const OPTIONS = [
   { text: 'Three', right: true },
   { text: '<b>Five</b>' },
 ];
+const CAPTION = 'A majority is more than half.';
 const QUESTION = { text: 'How many of five servers are a majority?', prompt: { kind: 'choice', answers: OPTIONS } };
 
 const slideOf = (kind: Slide['kind'], scene: Scene | null = null): Promise<string> =>
-  encodeSlide({ kind, headline: 'Majorities', caption: '', question: QUESTION } as unknown as Slide, OPTIONS, scene);
+  encodeSlide(
+    { kind, headline: 'Majorities', caption: kind === 'answer' ? CAPTION : '', question: QUESTION } as unknown as Slide,
+    OPTIONS,
+    scene,
+  );
 
 const option = (page: Page, letter: string) => page.getByRole('button', { name: new RegExp(`^${letter}\\b`) });
 
@@ -123,6 +128,7 @@ test('a phone joins a poll, and keeps its answers through reloads and delays', a
     await expect(option(page, 'B')).toContainText('Correct');
     await expect(option(page, 'A')).toContainText('Not quite');
     await expect(page.getByText('Why A is wrong: Two is not a majority.')).toBeVisible();
+    await expect(page.locator('main p:has-text("Why A is wrong") + p')).toHaveText(CAPTION);
     await expectAccessible(page);
     expect(await findTextProblems(page)).toEqual([]);
   });

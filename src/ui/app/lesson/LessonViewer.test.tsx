@@ -101,19 +101,14 @@ describe('a lesson’s question', () => {
     expect(submitButton()).not.toHaveAttribute('aria-disabled', 'true');
   });
   test.each(['asking', 'playingOutcome'] as const)('hides the feedback and More while %s', (phase) => {
-    expect(renderPanel(lessonInPhase(phase)).innerHTML).not.toMatch(/Common misconception|Votes are persistent/);
+    expect(renderPanel(lessonInPhase(phase)).innerHTML).not.toMatch(/Why your answer is wrong|Votes are persistent/);
   });
-  test('shows both answers, the misconception and its correction', () => {
+  test('shows both answers, and the correction before the rule, without the false belief', () => {
     const view = renderPanel(lessonInPhase('explaining'));
-    for (const text of [
-      'Not quite',
-      'Your answer: No',
-      'Correct answer: Yes',
-      'Common misconception: S3 is still led by S1.',
-      'In fact: Term',
-      'Votes are persistent.',
-    ])
+    for (const text of ['Not quite', 'Your answer: No', 'Correct answer: Yes', 'Votes are persistent.'])
       expect(view).toHaveTextContent(text);
+    expect(view).toHaveTextContent(/Why your answer is wrong: Term.* is newer\.S3 had its vote/);
+    expect(view).not.toHaveTextContent('still led by');
   });
   test.each([
     [1, /^Not quite\./, ['Correct answer: YesIt has not voted yet.', 'Your answer: No']],
@@ -156,7 +151,7 @@ describe('screen reader announcements', () => {
   });
   test('read the verdict with its feedback', () =>
     expect(lessonAnnouncement(lessonInPhase('explaining'))).toContain(
-      'Not quite. Your answer: No. Correct answer: Yes. It has not voted yet. S3 had its vote of term 4 to give. Common misconception: S3 is still led by S1. In fact: Term 4 is newer.',
+      'Not quite. Your answer: No. Correct answer: Yes. It has not voted yet. Why your answer is wrong: Term 4 is newer. S3 had its vote of term 4 to give.',
     ));
   test('do not reveal the answer before the explanation', () =>
     expect(lessonAnnouncement(lessonInPhase('playingOutcome'))).not.toContain('Yes'));

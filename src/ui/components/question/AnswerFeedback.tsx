@@ -1,10 +1,4 @@
-import {
-  correctExplanation,
-  gradeOption,
-  type MultipleChoiceQuestion,
-  type WrongAnswerFeedback,
-} from '#formats/multiple-choice.ts';
-import { asSentence } from '../text/as-sentence.ts';
+import { correctExplanation, gradeOption, type MultipleChoiceQuestion } from '#formats/multiple-choice.ts';
 import { Prose } from '../text/Prose.tsx';
 import { logOptionDrawer } from './drawn-logs.tsx';
 import { MarkedOptions } from './OptionCards.tsx';
@@ -14,32 +8,25 @@ import styles from './AnswerFeedback.module.css';
 
 interface Props {
   readonly explanation: string;
-  /** Null unless the user gave a wrong answer. */
-  readonly mistake: WrongAnswerFeedback | null;
+  /** Why the given answer is wrong, if it is and the question says why. */
+  readonly correction: string | undefined;
 }
 
-/** The true rule. A mistake comes last, so that a small screen never shows it without the rule. */
-export function AnswerFeedback({ explanation, mistake }: Props) {
-  const { misconception = '', because = '' } = mistake ?? {};
+/**
+ * Why the user's answer is wrong, and then the rule. The misconception is left out: it is false, and a small screen
+ * could show it without its correction.
+ */
+export function AnswerFeedback({ explanation, correction }: Props) {
   return (
     <div className={styles.feedback}>
+      {correction && (
+        <p className={styles.correction} data-correction="">
+          <b>{questionText.whyWrong}</b> <Prose text={correction} />
+        </p>
+      )}
       <p data-explanation="">
         <Prose text={explanation} />
       </p>
-      {misconception + because !== '' && (
-        <div className={styles.mistake}>
-          {misconception !== '' && (
-            <p>
-              <b>{questionText.misconception}</b> <Prose text={asSentence(misconception)} />
-            </p>
-          )}
-          {because !== '' && (
-            <p>
-              <b>{misconception === '' ? questionText.whyWrong : questionText.inFact}</b> <Prose text={because} />
-            </p>
-          )}
-        </div>
-      )}
     </div>
   );
 }
@@ -57,7 +44,7 @@ export function OptionFeedback({
     <div className={styles.feedback}>
       <VerdictBand isCorrect={isCorrect} />
       <MarkedOptions options={question.answers} chosenIndex={option} drawOption={logOptionDrawer(question)} />
-      <AnswerFeedback explanation={correctExplanation(question)} mistake={wrongAnswerFeedback} />
+      <AnswerFeedback explanation={correctExplanation(question)} correction={wrongAnswerFeedback?.because} />
     </div>
   );
 }

@@ -71,8 +71,9 @@ export function OptionButtons({ options, drawOption, onChoose }: Omit<Props, 'ch
 
 /** The options of an answered question. An icon takes the place of the letter of a correct option, and of a wrong choice. */
 export function MarkedOptions({ options, chosenIndex, drawOption }: Omit<Props, 'onChoose'>) {
+  const hasMistake = chosenIndex >= 0 && !options[chosenIndex]?.right;
   return (
-    <ul className={styles.marked} aria-label={questionText.options}>
+    <ul className={styles.marked} aria-label={questionText.options} data-has-mistake={hasMistake || undefined}>
       {options.map(({ text, detail, right = false }, i) => {
         const content = <OptionText text={text} detail={detail} drawing={drawOption?.(text)} />;
         return right || i === chosenIndex ? (

@@ -4,7 +4,6 @@ import { chosenOptionText } from '#content/lessons/poll-choices.ts';
 import { type AnswerOption, correctOptions, optionText, type WrongAnswerFeedback } from '#formats/multiple-choice.ts';
 import type { LessonAnswer, AnswerPrompt, LessonQuestion } from '#content/lessons/types.ts';
 import type { LogWindow, MessageInFlight } from '#ui/store/index.ts';
-import { asSentence } from '../text/as-sentence.ts';
 import { questionText } from './text.ts';
 
 export type AnswerMessageRef = Extract<LessonAnswer, { kind: 'message' }>['message'];
@@ -125,12 +124,9 @@ export function correctAnswerText(prompt: AnswerPrompt): string {
   }
 }
 
-/** The feedback for a wrong answer as one line: the misconception, and why it is wrong. Either part may be missing. */
-export function feedbackText({ misconception, because: explanation }: WrongAnswerFeedback): string {
-  if (misconception === '') return explanation;
-  const belief = `${questionText.misconception} ${asSentence(misconception)}`;
-  return explanation === '' ? belief : `${belief} ${questionText.inFact} ${explanation}`;
-}
+/** Says why an answer is wrong, as the screen does. Returns '' for a correct answer, or if the question doesn't say. */
+export const spokenCorrection = (mistake: WrongAnswerFeedback | null | undefined): string =>
+  mistake?.because ? `${questionText.whyWrong} ${mistake.because}` : '';
 
 /** The options as a screen reader lists them, such as "A: Yes". */
 export const letteredOptions = (options: readonly AnswerOption[]): readonly string[] =>

@@ -87,14 +87,14 @@ export function PhoneSlideView({ slide, question, answers, optionList, onChoose 
             onChoose={onChoose}
           />
         )}
-        {!isAsking && caption !== '' && (
-          <p>
-            <SlideText text={caption} />
-          </p>
-        )}
         {wrongAnswerFeedback && (
           <p>
             <b>{joinText.whyWrong(questionText.optionLetter(lastChoice))}</b> <SlideText text={wrongAnswerFeedback} />
+          </p>
+        )}
+        {!isAsking && caption !== '' && (
+          <p>
+            <SlideText text={caption} />
           </p>
         )}
       </div>

@@ -2,7 +2,7 @@
 import { allowsSeveralServers } from '#content/lessons/poll-choices.ts';
 import { fullTextOf, slideAt } from '#content/lessons/slides.ts';
 import type { AnswerPrompt, LessonAnswer, LessonStep } from '#content/lessons/types.ts';
-import { answerText, feedbackText, letteredOptions, spokenCorrectAnswer } from '#ui/components/question/answers.ts';
+import { answerText, letteredOptions, spokenCorrectAnswer, spokenCorrection } from '#ui/components/question/answers.ts';
 import { currentLessonStep } from '#ui/components/question/lesson-selectors.ts';
 import { questionText } from '#ui/components/question/text.ts';
 import { SILENCE, type Speech } from '#ui/components/viewer/speech.ts';
@@ -73,7 +73,7 @@ export function lessonSpeech(openLesson: OpenLesson, notice: string): Speech {
         mistake ? `${lessonPlayerText.yourAnswer}: ${answerText(position.answer, question)}` : '',
         (grade === null || Boolean(mistake)) && spokenCorrectAnswer(question.prompt, slide),
       ];
-      return { lead, headline, text: [question.because, mistake ? feedbackText(mistake) : ''] };
+      return { lead, headline, text: [spokenCorrection(mistake), question.because] };
     }
     case 'ended':
       return { text: [lessonPlayerText.submitted, lessonPlayerText.noCorrectAnswer, lessonPlayerText.continueRunHint] };

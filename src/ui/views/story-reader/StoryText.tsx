@@ -85,7 +85,7 @@ function SlideText({
         {/* A rule's id would be a button that opens the rule, which the reader can't show. */}
         <AnswerFeedback
           explanation={withoutRuleIds(question.because)}
-          mistake={mistake && { ...mistake, because: withoutRuleIds(mistake.because) }}
+          correction={withoutRuleIds(mistake?.because ?? '')}
         />
         {caption}
       </>

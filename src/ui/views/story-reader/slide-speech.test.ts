@@ -25,6 +25,7 @@ function spokenAfterChoosing(option: number): string {
 
 test('an answer’s slide says why the chosen option is wrong', () => {
   expect(spokenAfterChoosing(1)).toMatch(/^Not quite\. .* S2 has only its own vote\./);
+  expect(spokenAfterChoosing(1)).toMatch(/Why your answer is wrong: S2 has only its own vote\. S1 has a majority\./);
   expect(spokenAfterChoosing(0)).toMatch(/^Correct\. /);
   expect(spokenAfterChoosing(0)).not.toContain('its own vote');
 });

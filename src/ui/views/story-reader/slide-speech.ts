@@ -1,6 +1,6 @@
 import { gradeAnswer } from '#content/lessons/grading.ts';
 import type { Slide } from '#content/lessons/slides.ts';
-import { feedbackText, letteredOptions, spokenCorrectAnswer } from '#ui/components/question/answers.ts';
+import { letteredOptions, spokenCorrectAnswer, spokenCorrection } from '#ui/components/question/answers.ts';
 import { questionText } from '#ui/components/question/text.ts';
 import type { Speech } from '#ui/components/viewer/speech.ts';
 import type { OpenLesson } from '#ui/store/index.ts';
@@ -23,12 +23,11 @@ export function slideSpeech(story: OpenLesson, slide: Slide, shown: ShownText): 
   const ending = [shown.violation, isAtEnd(story) && readerText.lastSlide(shown.lastAction)];
   if (kind === 'answer') {
     const grade = gradeAnswer(steps[step]!, story.position.answer);
-    const mistake = grade?.wrongAnswerFeedback;
     const lead = [
       grade ? questionText.verdict(grade.isCorrect) : '',
       !grade?.isCorrect && spokenCorrectAnswer(question!.prompt, slide),
     ];
-    return { lead, headline, text: [caption, slide.caption, mistake ? feedbackText(mistake) : '', ...ending] };
+    return { lead, headline, text: [spokenCorrection(grade?.wrongAnswerFeedback), caption, slide.caption, ...ending] };
   }
   // The slide "If the run continues" arrives after the first slide has been spoken.
   const count = step === 0 && mayBeContinued(story) ? undefined : shown.stepCount;
