@@ -83,7 +83,7 @@ export interface Focus {
   readonly hidesTerms?: true;
   /** Likewise for the indexes above the logs. */
   readonly hidesIndexes?: true;
-  /** A message that a later one will overtake, which the manual clock can't foresee. Only for lessons. */
+  /** A message in flight that a later one will overtake, so that the timeline crosses their arrows. Only for lessons. */
   readonly overtakenMessage?: MessageId;
   /** Draws the waiting and delayed messages, as Step by step does. Files and links can't have it. */
   readonly showsWaitingMessages?: true;

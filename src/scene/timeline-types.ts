@@ -67,8 +67,6 @@ export interface TimedMessage extends SceneMessage {
   readonly sent: Instant;
   /** Null if the message has neither been delivered nor been lost yet. */
   readonly ended: Instant | null;
-  /** Whether the message is in flight, and will arrive after a later one on the same link. */
-  readonly isOvertaken: boolean;
 }
 
 export interface TimedOperation extends OperationBar {

@@ -193,21 +193,13 @@ function concernsServers({ sides, cuts, degradedLinks }: LinkFaults, servers: re
 }
 
 function timedMessages(history: History, focus: Focus, since: Moment): readonly TimedMessage[] {
-  const messages = messagesMatchingFocus(history, focus, since);
-  const inFlight = messages.flatMap(([{ envelope, status }]) => (status === 'inFlight' ? envelope : []));
-  const overtaken = inFlight.filter(
-    ({ id, from, to, deliverAt }) =>
-      id === focus.overtakenMessage ||
-      inFlight.some((later) => later.id > id && later.from === from && later.to === to && later.deliverAt < deliverAt),
-  );
-  return messages
+  return messagesMatchingFocus(history, focus, since)
     .toSorted(([a], [b]) => a.envelope.id - b.envelope.id)
     .slice(-MAX_MESSAGES)
     .map(([trackedMessage, pattern]) => ({
       ...toSceneMessage(history, trackedMessage, pattern),
       sent: { at: trackedMessage.envelope.sentAt, event: trackedMessage.envelope.sendEventId },
       ended: trackedMessage.endEvent ? instantOf(trackedMessage.endEvent) : null,
-      isOvertaken: overtaken.includes(trackedMessage.envelope),
     }));
 }
 

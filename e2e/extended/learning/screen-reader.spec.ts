@@ -117,7 +117,7 @@ test('a story’s question takes the focus, and its options are spoken', async (
   await hear('Enter', /^Slide 11 of 18\. S3 had no entry [^\n]*safe then\? A: Yes[^\n]* D: No[^\n]*Show answer\.$/);
   await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
   await page.keyboard.press('Tab');
-  await hear('Enter', /^Not quite\. Answer: No, S5 can still overwrite it\. S5’s log ends /m);
+  await hear('Enter', /^Not quite\. Answer: No, S5 can still overwrite it\. Why your answer is wrong: S5’s log ends /m);
 });
 
 test('a submitted answer is confirmed while its outcome plays', async ({ page }) => {

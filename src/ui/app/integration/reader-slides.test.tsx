@@ -71,7 +71,7 @@ test('a question is a slide before its answer, forward and backward', async () =
   expect(text()).toMatch(
     /^Not quite\.\s+What happens to x=1\? Your answer: It is lost\. Correct answer: It stays\..*A majority has it\./,
   );
-  await expectSpoken(/^Not quite\..* A majority has it\.$/);
+  await expectSpoken(/^Not quite\..* wrong: A majority has it\. The election restriction protects it\.$/);
   await user.click(button('Back'));
   await user.click(button(/It stays/));
   expect(text()).toMatch(/^Correct\..*Your answer: It stays\. The election restriction protects it\./);

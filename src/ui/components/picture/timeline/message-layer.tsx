@@ -119,7 +119,8 @@ function arrowOf(plot: TimelinePlot, message: TimedMessage, obstacles: readonly 
     return { x: pointX, y: y + side * Math.max(MIN_DISTANCE_FROM_ROW, ...covering.map(({ bottom }) => bottom - y)) };
   };
   const from = pointAtEdge(x(message.sent), fromY, direction);
-  const futureX = x(timeline.now) + IN_FLIGHT_WIDTH + (message.isOvertaken ? OVERTAKEN_DELAY_WIDTH : 0);
+  const futureX =
+    x(timeline.now) + IN_FLIGHT_WIDTH + (message.id === plot.overtakenMessage ? OVERTAKEN_DELAY_WIDTH : 0);
   const to = pointAtEdge(message.ended ? x(message.ended) : futureX, toY, -direction);
   if (message.status !== 'lost') return { message, from, to };
   return { message, from, to: pointBetween(from, to, lossFraction(plot, { message, from, to }, direction)) };

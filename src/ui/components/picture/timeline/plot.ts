@@ -1,4 +1,5 @@
 /** Lays out a timeline picture: the y of each row, and the x of each instant (a time and an event number). */
+import type { Focus } from '#formats/focus.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import type { Micros } from '#sim/state/types.ts';
 import type { Instant, LinkFaults, SceneTimeline, TimedOperation } from '#scene/timeline-types.ts';
@@ -17,6 +18,7 @@ export interface ClientLane {
 
 export interface TimelinePlot extends TimelineRows {
   readonly timeline: SceneTimeline;
+  readonly overtakenMessage: Focus['overtakenMessage'];
   readonly hidesTerms: boolean;
   /** The servers and clients that have a row, from top to bottom. */
   readonly serverIds: readonly ServerId[];
@@ -90,12 +92,13 @@ export function layOutPlot(scene: Scene, timeline: SceneTimeline, options: PlotO
         (scale(after) - scale(barStart)) * (fullWidth - END_PADDING) < labelWidth + 40,
     )
     .map((label) => (fullWidth - label.width) / Math.max(0.01, scale(label.after)));
-  const endPadding =
-    END_PADDING + (timeline.messages.some(({ isOvertaken }) => isOvertaken) ? OVERTAKEN_DELAY_WIDTH : 0);
+  const { overtakenMessage } = scene.focus;
+  const endPadding = END_PADDING + (overtakenMessage === undefined ? 0 : OVERTAKEN_DELAY_WIDTH);
   const scaleWidth = Math.max((1 - MAX_LABEL_SHARE) * fullWidth, Math.min(fullWidth - endPadding, ...scaleWidthLimits));
   return {
     ...rows,
     timeline,
+    overtakenMessage,
     hidesTerms: scene.focus.hidesTerms ?? false,
     serverIds: serverIdsFor(rows),
     clientLanes: allLanes.slice(0, rows.clientYs.length),
