@@ -92,7 +92,14 @@ const isMessagePattern = objectOf<Exclude<keyof MessagePattern, 'id' | 'isJustSe
 const isFocus = objectOf<
   Exclude<
     keyof Focus,
-    'argument' | `hides${string}` | 'showsWaitingMessages' | 'isTurningPoint' | 'noteTopics' | 'labels' | 'operations'
+    | 'argument'
+    | `hides${string}`
+    | 'showsWaitingMessages'
+    | 'isTurningPoint'
+    | 'noteTopics'
+    | 'labels'
+    | 'operations'
+    | 'overtakenMessage'
   >
 >(
   {
