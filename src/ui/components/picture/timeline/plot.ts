@@ -1,4 +1,5 @@
 /** Lays out a timeline picture: the y of each row, and the x of each instant (a time and an event number). */
+import type { Focus } from '#formats/focus.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import type { Micros } from '#sim/state/types.ts';
 import type { Instant, LinkFaults, SceneTimeline, TimedOperation } from '#scene/timeline-types.ts';
@@ -17,6 +18,7 @@ export interface ClientLane {
 
 export interface TimelinePlot extends TimelineRows {
   readonly timeline: SceneTimeline;
+  readonly overtakenMessage: Focus['overtakenMessage'];
   readonly hidesTerms: boolean;
   /** The servers and clients that have a row, from top to bottom. */
   readonly serverIds: readonly ServerId[];
@@ -52,6 +54,8 @@ const MIN_ROW_HEIGHT_FOR_LARGE_SYMBOLS = 92;
 /** The room before the first instant and after the last one, for their symbols and for messages in flight. */
 const START_PADDING = 26;
 const END_PADDING = 44;
+/** An overtaken message ends this much later than the others in flight, so that their arrows cross. */
+export const OVERTAKEN_DELAY_WIDTH = 110;
 /** Trailing labels get at most this share of the plot. */
 const MAX_LABEL_SHARE = 0.4;
 
@@ -88,13 +92,13 @@ export function layOutPlot(scene: Scene, timeline: SceneTimeline, options: PlotO
         (scale(after) - scale(barStart)) * (fullWidth - END_PADDING) < labelWidth + 40,
     )
     .map((label) => (fullWidth - label.width) / Math.max(0.01, scale(label.after)));
-  const scaleWidth = Math.max(
-    (1 - MAX_LABEL_SHARE) * fullWidth,
-    Math.min(fullWidth - END_PADDING, ...scaleWidthLimits),
-  );
+  const { overtakenMessage } = scene.focus;
+  const endPadding = END_PADDING + (overtakenMessage === undefined ? 0 : OVERTAKEN_DELAY_WIDTH);
+  const scaleWidth = Math.max((1 - MAX_LABEL_SHARE) * fullWidth, Math.min(fullWidth - endPadding, ...scaleWidthLimits));
   return {
     ...rows,
     timeline,
+    overtakenMessage,
     hidesTerms: scene.focus.hidesTerms ?? false,
     serverIds: serverIdsFor(rows),
     clientLanes: allLanes.slice(0, rows.clientYs.length),
