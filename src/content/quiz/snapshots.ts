@@ -63,7 +63,7 @@ export const snapshots: readonly QuizItem[] = [
             text: 'Entries 101 through 500, fetched from another follower',
             misconception: 'A follower must receive every log entry to catch up.',
             because:
-              'Followers do not send entries. This follower needs only the state that entries 1 through 500 produced, and the snapshot contains that state.',
+              'Followers do not send entries. This follower needs the state that entries 1 through 500 produced, and the snapshot contains that state.',
           },
           {
             text: 'The entries from 501 onward, and nothing else',

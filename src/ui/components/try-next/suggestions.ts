@@ -3,7 +3,7 @@ import { canWin } from '#narration/state/cluster-status.ts';
 import { type ServerView, serversOf } from '#narration/state/cluster-view.ts';
 import type { TypedCommand } from '#sim/index.ts';
 import type { RunCommand } from '#sim/state/types.ts';
-import { deepEqual } from '#sim/util/deep-equal.ts';
+import { deepEqual } from '#ui/store/deep-equal.ts';
 import { userCommandsOf } from '#ui/store/run/user-commands.ts';
 import { findCommand, selectHasLinkFault } from '../commands/command-state.ts';
 import { selectNextWriteValue } from '../commands/leader-actions.ts';

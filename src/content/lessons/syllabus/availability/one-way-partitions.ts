@@ -142,7 +142,7 @@ export const oneWayPartitions: Lesson = {
               text: 'Again and again',
               misconception: 'A disruptive server stays disruptive after the partition heals.',
               because:
-                'After the partition heals, messages reach S1 again, so it behaves like any other server. S1 kept starting elections only because it received no messages.',
+                'After the partition heals, messages reach S1 again, so it behaves like any other server. S1 kept starting elections because it received no messages.',
             },
           ],
         },

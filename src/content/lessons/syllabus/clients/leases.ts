@@ -111,7 +111,7 @@ export const leases: Lesson = {
               answer: 3,
               misconception: 'A lease expires at the same instant from every server’s point of view.',
               because:
-                'S1 believes that it holds a lease too, because its own clock shows that only about 60 ms have passed.',
+                'S1 believes that it holds a lease too, because its own clock shows that about 60 ms have passed.',
             },
             {
               answer: 1,

@@ -223,7 +223,7 @@ export const retriesAndSessions: Lesson = {
               text: 'The command was executed',
               misconception: 'With sessions, a client is guaranteed to learn the outcome of its command.',
               because:
-                'C1 cannot learn that the command was executed, because the servers discarded the saved response when C1’s session expired.',
+                'C1 does not learn that the command was executed, because the servers discarded the saved response when C1’s session expired.',
             },
             {
               text: 'The command was not executed',
