@@ -83,7 +83,7 @@ export function silenceText(server: ServerId, { leader, cause }: Silence, verb: 
     restart: `S${server} ${verb}, because S${leader} came back as a follower and sent no heartbeats.`,
     stepDown: `S${server} ${verb} after S${leader} stepped down.`,
     lostMajority: `S${server} ${verb} after the leader S${leader} lost contact with a majority.`,
-    cutLink: `S${server} stopped hearing S${leader} over the cut link, and ${verb}.`,
+    cutLink: `S${server} couldn’t hear S${leader} over the cut link, and ${verb}.`,
     removal: `S${server} doesn’t know that it was removed. It gets no more heartbeats, so it ${verb}.`,
   };
   return texts[cause];

@@ -76,7 +76,7 @@ const ANSWER_CLAIMS: readonly Claim[] = [
       ),
   ],
   [
-    'S(\\d+) stopped hearing S(\\d+) over the cut link, and (.*)',
+    'S(\\d+) couldn’t hear S(\\d+) over the cut link, and (.*)',
     (ev, id, leader, verb) =>
       atTimeout(ev, +id, verb).some(({ world }) => leads(world, +leader) && isCut(world, +leader, +id)),
   ],

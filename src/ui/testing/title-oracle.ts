@@ -58,8 +58,10 @@ const TITLE_CLAIMS: readonly Claim[] = [
     (ev, id, leader) => unseats(ev, +id, +leader, (at) => isRemoved(ev.worldAfter(at), +id)),
   ],
   [
-    'S(\\d+) (?:returns and )?unseats S(\\d+)',
-    (ev, _, leader) => ev.events.some((e) => e.server === +leader && stepsDown(e)),
+    'S(\\d+) (returns and )?unseats S(\\d+)',
+    (ev, id, returns, leader) =>
+      ev.events.some((e) => e.server === +leader && stepsDown(e)) &&
+      (!returns || ev.events.some((e) => e.server === +id && campaigns(e) && isCut(ev.worldAfter(e.id), +leader, +id))),
   ],
   [
     'S(\\d+) takes over (?:from|after) S(\\d+)( crashes| loses its majority)?',

@@ -1,7 +1,10 @@
 /** A slide gives only a cause that the run proves. Each false one is next to a run in which it is true. */
 import { describe, expect, test } from 'vitest';
+import { worldAt } from '#history/index.ts';
+import { DEMONSTRATIONS, playInLive } from '#history/testing/demonstrations.ts';
+import { timesText } from '#narration/turning-points/telling.ts';
 import { viewOf } from '#workers/simulation/story-text/cluster-view.ts';
-import { crash, restart, tellLive, tellStory, type Told, write } from '../../testing/told-slides.ts';
+import { crash, restart, tell, tellLive, tellStory, type Told, write } from '../../testing/told-slides.ts';
 
 const story = (text: string): Told => tellStory(...text.split('; '));
 const textOf = ({ title, texts }: Told): string => [title, ...texts].join('\n');
@@ -194,6 +197,28 @@ test('a restart comes before its server’s catch-up, and joins the next restart
     tellLive([crash(2), crash(3), write('1'), 100, restart(2), pause, restart(3), 100]).headings.slice(-4);
   expect(headingsWith(100)).toEqual(['S2 restarts', 'S2 catches up with S1', 'S3 restarts', 'S3 catches up with S1']);
   expect(headingsWith(1)).toContain('S2 and S3 restart');
+});
+
+test('a server that unseats the leader returns only if it was cut off', () => {
+  const titleAfter = (fault: string, repair: string) =>
+    story(`elect S1; replicate; ${fault}; timeout S2; ${repair}; replicate`).title;
+  expect(titleAfter('isolate S2', 'heal')).toBe('S2 returns and unseats S1');
+  expect(titleAfter('crash S3; crash S4; crash S5', 'restart S3')).toBe('S2 unseats S1');
+});
+
+test('“Later” counts only the timeouts that follow the slide', () => {
+  const walk = DEMONSTRATIONS.at(-1)!;
+  const counts = [1, 2, 3, 4, 5, 6].flatMap((seed) => {
+    const { history, slides } = tell(playInLive(walk, seed));
+    return slides.flatMap(({ note, moment }) => {
+      const [, id, term] = /Later, S(\d) times out .*up to term (\d+)/.exec(note) ?? [];
+      if (!id) return [];
+      const shownTerm = worldAt(history, moment).nodes[+id - 1]!.server.persistent.currentTerm;
+      expect(note).toContain(`times out ${timesText(+term! - shownTerm)}`);
+      return +term! - shownTerm;
+    });
+  });
+  expect(counts).not.toEqual([]);
 });
 
 test('a delivery is told by what it did, and not by the messages that a crashed server misses', () => {

@@ -144,7 +144,7 @@ describe('a cut link', () => {
     const { title, texts } = tellLive([CUT, 2000], {}, { preVote: true });
     expect(texts.slice(2)).toEqual([
       expect.stringMatching(
-        /^S2 gets too few pre-votes \| S2 stopped hearing S1 over the cut link.* S1 stays the leader of term 1\.$/,
+        /^S2 gets too few pre-votes \| S2 couldn’t hear S1 over the cut link.* S1 stays the leader of term 1\.$/,
       ),
     ]);
     expect(title).toBe('PreVote keeps S2 from unseating S1');
@@ -159,7 +159,7 @@ describe('a cut link', () => {
     const { title, texts } = tellLive([CUT, 400]);
     expect(title).toBe('A cut link lets S2 unseat S1');
     expect(texts.join()).toMatch(
-      /S2 stopped hearing S1 over the cut link.*S1 steps down when S[345]’s reply shows the higher term/,
+      /S2 couldn’t hear S1 over the cut link.*S1 steps down when S[345]’s reply shows the higher term/,
     );
   });
 });
@@ -228,7 +228,7 @@ test.each([[['cut', { a: 1, b: 2 }]], [['removeServer', { server: 2 }]]] as cons
   (fault) => {
     const { title, texts } = tellLive([fault, 60, ['timeout', { server: 2 }], 100]);
     expect(texts.join()).toContain('S1 steps down');
-    expect([title, ...texts].join()).not.toMatch(/stopped hearing|cut link lets|so it timed out/);
+    expect([title, ...texts].join()).not.toMatch(/couldn’t hear|cut link lets|so it timed out/);
   },
 );
 

@@ -45,6 +45,15 @@ export const headingOfPoint = (source: Omit<TurningSource, 'serverNames'>, point
 export const sentenceAbout = (opening: string, points: readonly TurningPoint[], source: TurningSource): string =>
   points.length === 0 ? '' : `${opening} ${listOfPoints(points, (point) => headingOfPoint(source, point))}.`;
 
+/** A streak of futile timeouts may have begun before `told`, and only its rest comes later. */
+export function sentenceAboutLater(told: TurningPoint, points: readonly TurningPoint[], source: TurningSource): string {
+  const restOf = (point: TurningPoint): TurningPoint =>
+    point.main.kind === 'futileTimeout'
+      ? { ...point, parts: point.parts.filter(({ moment }) => moment.events > told.moment.events) }
+      : point;
+  return sentenceAbout('Later,', points.map(restOf), source);
+}
+
 /** Puts the reason for one of several points between sentences that name the others. */
 export function reasonAmongOthers(
   points: readonly TurningPoint[],
@@ -58,7 +67,7 @@ export function reasonAmongOthers(
     // The reason must follow its own event.
     position > 0 && sentenceAbout('Then', [main], source),
     reason,
-    sentenceAbout('Later,', points.slice(position + 1), source),
+    sentenceAboutLater(main, points.slice(position + 1), source),
   );
 }
 

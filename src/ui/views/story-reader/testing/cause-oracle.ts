@@ -187,7 +187,7 @@ const CLAIMS: readonly Claim[] = [
     (ev, id, leader, cause) => wasWaitingAt(ev, +id, +leader, CAUSES[cause]!),
   ],
   [
-    'S(\\d+) stopped hearing S(\\d+) over the cut link, .*',
+    'S(\\d+) couldn’t hear S(\\d+) over the cut link, .*',
     (ev, ...ids) =>
       pastOf(ev).some(
         (e) =>
