@@ -115,7 +115,7 @@ test('typed counts are kept however a field is left, and Next shows their bars b
   await expect(headline).not.toContainText('S4');
   await presentation.advanceTo('explaining');
   await expect(headline).toContainText('S4');
-  await expect(presentation.root.getByText('Most common mistake (A):')).toBeVisible();
+  await expect(presentation.root.getByText('Why the most common mistake, A, is wrong:')).toBeVisible();
 });
 
 test('after the last step the presentation names the next lesson, and one more press opens it', async ({ page }) => {

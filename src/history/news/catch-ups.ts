@@ -3,9 +3,10 @@ import { lastIndex, termAt } from '#raft/core/log.ts';
 import type { ServerId } from '#raft/core/types.ts';
 import { commitsAt } from '#sim/state/commits.ts';
 import { EventMark, type RunCommand, type SimEvent } from '#sim/state/types.ts';
+import { nodeOf } from '#sim/state/world.ts';
 import { lastCommand } from '../explain/lookup/commands.ts';
+import { lastEventWhere } from '../explain/lookup/events.ts';
 import type { History } from '../record/history.ts';
-import { eventById } from '../record/replay.ts';
 import { HEALING_COMMANDS, newsOfEvent, spanOf } from './ranking.ts';
 import { type CatchUp, type EventNews, outranks } from './types.ts';
 
@@ -22,8 +23,10 @@ export function catchUpNews(history: History, events: readonly SimEvent[]): Even
   const last = changes.at(-1);
   if (last === undefined) return null;
   const leader = last.envelope!.from;
-  const leaderEvent = events.findLast(({ server, after }) => server === leader && after !== null);
-  const leaderLog = (leaderEvent ?? eventById(history, last.envelope!.sendEventId)!).after!.persistent.log;
+  const leaderEvent =
+    events.findLast(({ server, after }) => server === leader && after !== null) ??
+    lastEventWhere(history, last.id, EventMark.append | EventMark.truncate, leader, () => true);
+  const leaderLog = (leaderEvent?.after ?? nodeOf(history.world, leader).server).persistent.log;
   function catchUpOf(follower: ServerId): CatchUp {
     const own = changes.filter(({ server }) => server === follower);
     const { log } = own.at(-1)!.after!.persistent;
@@ -41,7 +44,7 @@ export function catchUpNews(history: History, events: readonly SimEvent[]): Even
   return { ...newsOfEvent(history, last), sender: leader, catchUps: followers.map(catchUpOf) };
 }
 
-/** Returns the news of a server that was away, if it gets the last committed entries that it missed, or a snapshot. */
+/** Returns the news of a server that was away, if it gets committed entries that it missed. */
 export function catchUpAfterAbsence(history: History, event: SimEvent): EventNews | null {
   const { ghostState } = history.world;
   if (ghostState === null || !extendsFollowersLog(event)) return null;
@@ -50,8 +53,7 @@ export function catchUpAfterAbsence(history: History, event: SimEvent): EventNew
   const repair = lastCommand(history, event.id, (command) => mayBringBack(command, event.server));
   if (repair === null || repair.id < commit.event) return null;
   const news = catchUpNews(history, [event])!;
-  const { isUpToDate, snapshotIndex } = news.catchUps![0]!;
-  return (isUpToDate || snapshotIndex > 0) && outranks('catchUp', news.kind) ? { ...news, kind: 'catchUp' } : null;
+  return outranks('catchUp', news.kind) ? { ...news, kind: 'catchUp' } : null;
 }
 
 const mayBringBack = ({ name, args }: RunCommand, server: ServerId): boolean =>

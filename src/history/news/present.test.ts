@@ -59,17 +59,40 @@ describe('in Live', () => {
     expect(lastIndex(history.world.nodes[1]!.server.persistent.log)).toBe(2);
   });
 
-  test('the user’s write is news just after an election, unless clients write by themselves', () => {
-    const kindsAfterWrite = (writeRate: number): readonly string[] => {
+  test.each([0, 60])(
+    'only the user’s write is news just after an election, at %i automatic writes a second',
+    (writeRate) => {
       const history = createHistory(runWith({ writeRate, heartbeatInterval: 100 * MS }, 5, 1));
       while (newsAt(history).top?.kind !== 'win') stepEvent(history);
       const { at, server: target } = newsAt(history).top!.row;
-      return newsAfter(history, 'write', { op: 'set', key: 'x', value: '1', target })
+      const told = newsAfter(history, 'write', { op: 'set', key: 'y', value: 'mine', target })
         .filter(({ row }) => row.at < at + 100 * MS)
         .map(({ kind, committed }) => committed?.entries.at(-1)!.text ?? kind);
-    };
-    expect(kindsAfterWrite(0)).toEqual(['win', 'x=1']);
-    expect(kindsAfterWrite(1)).toEqual(['win']);
+      expect(told).toEqual(['win', 'y=mine']);
+    },
+  );
+
+  test.each([
+    ['a duplicate of the request brings its entries', true],
+    ['the leader has appended more in the meantime', false],
+  ])('a catch-up is told truly if %s', (_, isDuplicated) => {
+    const history = clusterWithLeader();
+    newsAfter(history, 'crash', { server: 2 });
+    newsAfter(history, ...WRITE);
+    issueCommand(history, 'restart', { server: 2 });
+    const findRequest = () => messagesInFlight(history.world).find(({ to }) => to === 2);
+    while (!findRequest()) stepEvent(history);
+    const message = findRequest()!.id;
+    if (isDuplicated) issueCommand(history, 'duplicate', { message });
+    else {
+      issueCommand(history, 'hold', { message });
+      issueCommand(history, ...WRITE);
+      while (lastIndex(history.world.nodes[0]!.server.persistent.log) < 3) stepEvent(history);
+    }
+    const [catchUp] = newsAfter(history, isDuplicated ? 'drop' : 'deliver', { message }).flatMap(
+      ({ catchUps = [] }) => catchUps,
+    );
+    expect(catchUp).toMatchObject({ follower: 2, isUpToDate: isDuplicated });
   });
 
   test('deleted entries stay visible only until the next command', () => {

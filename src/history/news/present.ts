@@ -1,8 +1,10 @@
 /** Finds the news of a history's present. It never looks at a later event, or at how the present was reached. */
 import { currentSplitVote } from '#sim/analysis/split-vote.ts';
+import { clientCommandText } from '#sim/state/command-text.ts';
 import { commitsAt } from '#sim/state/commits.ts';
 import { EventMark, KEY_EVENT_MARKS, type SimEvent } from '#sim/state/types.ts';
 import { stepContaining, type World } from '#sim/state/world.ts';
+import { lastCommand } from '../explain/lookup/commands.ts';
 import { findLastEvent } from '../queries/event-search.ts';
 import { actionFrom, momentAfterAction } from '../record/action-extent.ts';
 import type { History } from '../record/history.ts';
@@ -12,7 +14,7 @@ import { isStepDown } from '../steps/news.ts';
 import { newsInDetail, newsOfAction } from './action-news.ts';
 import { catchUpAfterAbsence } from './catch-ups.ts';
 import { mayBeNews, NEWS_MARKS, newsOfEvent } from './ranking.ts';
-import { campaignIn, type Deletion, type EventNews, type News, NO_NEWS, outranks } from './types.ts';
+import { campaignIn, type Deletion, type EntrySpan, type EventNews, type News, NO_NEWS, outranks } from './types.ts';
 
 /** The search for the last news gives up after this many details, such as followers that learn of a commit. */
 const MAX_SEARCHED_EVENTS = 800;
@@ -92,11 +94,19 @@ function lastNews(history: History): EventNews | null {
     if (!catchUp && !mayBeNews(history, event)) continue;
     const news = catchUp ?? newsOfEvent(history, event);
     if (news.kind === 'detail' || news.committed?.entries.every(({ kind }) => kind === 'noop')) continue;
-    if (news.committed && world.settings.writeRate === 0) return news;
+    if (news.committed && hasUsersEntry(history, event, news.committed)) return news;
     if (news.kind !== 'routine' && !isFutileRetry(world, event, news)) return news;
     routine ??= { ...news, kind: 'routine' };
   }
   return routine;
+}
+
+/** Whether the entries include a new configuration, or the last write that the user made before the event. */
+function hasUsersEntry(history: History, { id }: SimEvent, { entries }: EntrySpan): boolean {
+  const write = lastCommand(history, id, ({ name }) => name === 'write')?.operation;
+  return entries.some(
+    ({ kind, text }) => kind === 'configuration' || (write && text === clientCommandText(write.command)),
+  );
 }
 
 /** A server that is cut off from the leader times out again and again. */
@@ -116,9 +126,9 @@ function* markedEventsBack(history: History, marks: number): Generator<SimEvent>
 /** Outside of a step, each command is an action of its own. */
 function stepNews(history: History): RecentNews {
   const { world, commandEventIds } = history;
-  const lastCommand = world.nextCommandIndex - 1;
-  if (lastCommand < 0) return { ...NO_NEWS, isStepComplete: true };
-  const first = stepContaining(world, lastCommand) === undefined ? lastCommand : world.lastStepIndex;
+  const lastIndex = world.nextCommandIndex - 1;
+  if (lastIndex < 0) return { ...NO_NEWS, isStepComplete: true };
+  const first = stepContaining(world, lastIndex) === undefined ? lastIndex : world.lastStepIndex;
   const events: SimEvent[] = [];
   for (const event of eventsFrom(history, commandEventIds[first]!)) {
     if (event.id >= world.events) break;

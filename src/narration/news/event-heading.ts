@@ -172,14 +172,15 @@ function commitHeading(row: EventRow, committed: CommittedSpan, isForNewcomer = 
       ? 'The only voter has'
       : `${copies} of ${voterCount} voters have`;
   const text = committedText(committed);
-  const advance = isForNewcomer
-    ? `so S${row.server} confirms the write.`
-    : `so S${row.server} advances commitIndex to ${lastIndex}.`;
+  const confirmation = committed.entries.some(({ kind }) => kind === 'command')
+    ? `, so S${row.server} confirms the write`
+    : '';
+  const effect = isForNewcomer ? confirmation : `, so S${row.server} advances commitIndex to ${lastIndex}`;
   return {
     text,
     why:
       earlierTermReason(row, committed, holders) ||
-      `${holders} acknowledged ${plural(sizeOf(committed), 'it', 'them')}, ${advance}`,
+      `${holders} acknowledged ${plural(sizeOf(committed), 'it', 'them')}${effect}.`,
   };
 }
 

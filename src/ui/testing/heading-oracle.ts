@@ -370,13 +370,12 @@ const SERVER_CLAIMS: readonly (readonly [RegExp, ServerCheck])[] = [
     sentenceAbout(String.raw`catch(?:es)? up with S(\d+)`),
     (id, leader, { world, events, allEvents }) => {
       const [own, leaders] = [id, Number(leader)].map((each) => world.nodes[each - 1]!.server.persistent.log);
-      // In Live, the leader may have appended more since it sent its log.
-      const gotWholeLog = ({ server, envelope, before, after }: SimEvent): boolean =>
-        server === id &&
-        envelope?.from === Number(leader) &&
-        after !== null &&
-        !haveSameEnd(before!.persistent.log, after.persistent.log) &&
-        haveSameEnd(after.persistent.log, (allEvents[envelope.sendEventId]!.after ?? after).persistent.log);
+      // In Live, the leader may have appended more since that event.
+      const gotWholeLog = ({ id: eventId, server, before, after }: SimEvent): boolean => {
+        if (server !== id || after === null || haveSameEnd(before!.persistent.log, after.persistent.log)) return false;
+        const atLeader = allEvents.findLast((e) => e.id < eventId && e.server === Number(leader) && e.after !== null);
+        return haveSameEnd(after.persistent.log, atLeader!.after!.persistent.log);
+      };
       return haveSameEnd(own!, leaders!) || (!world.isClockManual && events.some(gotWholeLog));
     },
   ],

@@ -192,11 +192,13 @@ test('a restart says that commitIndex is lost, unless the server catches up or h
   }
 });
 
-test('a restart comes before its server’s catch-up, and joins the next restart only without one', () => {
-  const headingsWith = (pause: number) =>
-    tellLive([crash(2), crash(3), write('1'), 100, restart(2), pause, restart(3), 100]).headings.slice(-4);
-  expect(headingsWith(100)).toEqual(['S2 restarts', 'S2 catches up with S1', 'S3 restarts', 'S3 catches up with S1']);
-  expect(headingsWith(1)).toContain('S2 and S3 restart');
+test('a catch-up between two restarts is told with them, and not before its own restart', () => {
+  const { texts } = tellLive([crash(2), crash(3), write('1'), 100, restart(2), 100, restart(3), 100]);
+  expect(texts.slice(-3)).toEqual([
+    expect.stringMatching(/^x=1 is committed/),
+    expect.stringMatching(/^S2 and S3 restart \| .* S2 catches up and stores x=1\.$/),
+    expect.stringMatching(/^S3 catches up with S1/),
+  ]);
 });
 
 test('a server that unseats the leader returns only if it was cut off', () => {

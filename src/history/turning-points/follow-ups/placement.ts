@@ -50,11 +50,8 @@ export function followUpsWorthTelling(occurrences: readonly Occurrence[]): reado
 }
 
 /** Returns a function that counts the dividing follow-ups up to an occurrence, including those of its own event. */
-export function dividerCounter(
-  followUps: readonly Occurrence[],
-  kinds = DIVIDING_KINDS,
-): (occurrence: Occurrence) => number {
-  const dividers = followUps.filter(({ kind }) => kinds.includes(kind));
+export function dividerCounter(followUps: readonly Occurrence[]): (occurrence: Occurrence) => number {
+  const dividers = followUps.filter(({ kind }) => DIVIDING_KINDS.includes(kind));
   return (occurrence) => countWhile(dividers, (divider) => eventsOf(divider) <= eventsOf(occurrence));
 }
 
@@ -66,17 +63,13 @@ export function dividedByFollowUps(
   fold: (parts: readonly Occurrence[]) => readonly TurningPoint[],
 ): readonly TurningPoint[] {
   const countDividers = dividerCounter(followUps);
-  // Otherwise a server would catch up before the slide of its restart.
-  const countDividersOfFaults = dividerCounter(followUps, [...DIVIDING_KINDS, 'catchUp']);
   const eventsByHand = new Set(occurrences.filter(({ kind }) => kind === 'message').map(eventsOf));
   const isDividedAfter = ({ main }: TurningPoint, part: Occurrence, next: Occurrence): boolean =>
     eventsOf(part) < eventsOf(next) &&
     (part.step === null || part.step !== next.step) &&
     (main.kind === 'deletion'
       ? part.kind === 'stepDown' && eventsByHand.has(eventsOf(part))
-      : main.kind === 'fault'
-        ? countDividersOfFaults(part) < countDividersOfFaults(next)
-        : countDividers(part) < countDividers(next));
+      : countDividers(part) < countDividers(next));
   return points.flatMap((point) => {
     if (!DIVISIBLE_KINDS.includes(point.main.kind)) return point;
     const groups: Occurrence[][] = [];
@@ -119,7 +112,9 @@ const isTogether = (point: TurningPoint, followUp: Occurrence): boolean =>
 /** A leader that steps down answers its clients, or one server catches up, before the point is complete. */
 const isInTheMidst = (point: TurningPoint, followUp: Occurrence): boolean =>
   (followUp.kind === 'catchUp' || followUp.kind === 'giveUp') &&
-  partsOf(point, 'deletion', 'stepDown').some((part) => eventsOf(part) <= eventsOf(followUp));
+  partsOf(point, 'deletion', 'stepDown', ...(followUp.kind === 'catchUp' ? (['fault'] as const) : [])).some(
+    (part) => eventsOf(part) <= eventsOf(followUp),
+  );
 
 /** The result of an election says who voted. */
 export const isVoteIn = ({ main }: TurningPoint, { kind, news: { message } }: Occurrence): boolean =>

@@ -22,7 +22,12 @@ const lesson = {
         prompt: {
           kind: 'choice',
           answers: [
-            { text: 'Yes', detail: 'Half is enough.', misconception: 'half of the votes win' },
+            {
+              text: 'Yes',
+              detail: 'Half is enough.',
+              misconception: 'half of the votes win',
+              because: 'Two halves could both win.',
+            },
             { text: 'No', detail: 'It needs three.', right: true },
           ],
         },
@@ -63,7 +68,8 @@ test('a poll shows its bars without the correct option, and the answer adds the 
   expect(screen.queryByRole('img', { name: 'Correct' })).toBeNull();
   expect(container.textContent).not.toContain('mistake');
   rerender(slideView({ slide: answer!, scene, poll }));
-  expect(container.textContent).toContain('Most common mistake (A): “Half of the votes win.”');
+  expect(container.textContent).toContain('Why the most common mistake, A, is wrong: Two halves could both win.');
+  expect(container.textContent).not.toContain('of the votes win');
 });
 
 test('the header reports a violation only if the picture shows it and no question is open', () => {

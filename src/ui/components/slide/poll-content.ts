@@ -54,14 +54,13 @@ export function pollTextOf(
   };
 }
 
-/** Returns one paragraph about the wrong option with the most answers, or none if there is nothing to say. */
+/** Returns the correction of the wrong option with the most answers, or none if there is nothing to say. */
 function describeCommonMistake(choices: readonly AnswerOption[], lastRoundCounts: readonly number[]): TextSpan[][] {
   const wrongCounts = choices.map(({ right }, i) => (right ? 0 : (lastRoundCounts[i] ?? 0)));
   const highestCount = max(wrongCounts) ?? 0;
   if (highestCount === 0) return [];
   const option = wrongCounts.indexOf(highestCount);
-  const { misconception = '', because = '' } = choices[option]!;
-  if (misconception === '' && because === '') return [];
-  const text = misconception === '' ? because : `“${asSentence(misconception)}”`;
+  const { because: text = '' } = choices[option]!;
+  if (text === '') return [];
   return [[{ text: slideText.commonMistake(questionText.optionLetter(option)), isBold: true }, { text }]];
 }

@@ -5,7 +5,7 @@ export const slideText = {
   linearizability: 'Linearizability',
   violated: (property: string) => `${capitalize(property)} is violated`,
   correctAnswer: (answer: string) => `Correct answer: ${answer}.`,
-  commonMistake: (letter: string) => `Most common mistake (${letter}):`,
+  commonMistake: (letter: string) => `Why the most common mistake, ${letter}, is wrong:`,
   votingRound: (number: number) => ['First round', 'Second round'][number - 1] ?? `Round ${number}`,
   whichAnswer: 'Which answer is correct?',
   logOptionsHint: 'Each number is an entry’s term.',

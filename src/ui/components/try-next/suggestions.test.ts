@@ -71,7 +71,11 @@ describe('the suggestions', () => {
     [
       'a write at an isolated leader',
       [isolate(1), WRITE],
-      ['Write while S1 is isolated', 'Heal the network', expect.stringMatching(/^Crash the leader S[2-5]$/)],
+      [
+        'Heal the network',
+        expect.stringMatching(/^Crash the leader S[2-5]$/),
+        expect.stringMatching(/^Isolate the leader S/),
+      ],
     ],
     [
       'no majority',
@@ -123,17 +127,18 @@ describe('the suggestions', () => {
   });
 });
 
+const MAX_ACTIONS = 40;
+
 /** Chooses the first suggestion as soon as it is offered, up to the way onward. */
 function walk(world: World): readonly string[] {
   const ids: string[] = [];
-  while (ids.at(-1) !== 'onward' && ids.length < 30 && world.now < 60 * SECOND) {
-    const page = { playing: world.now > 0, hasOpenedShare: ids.includes('shareRecovery') };
+  const end = world.now + 30 * SECOND;
+  while (ids.at(-1) !== 'onward' && ids.length < MAX_ACTIONS && world.now < end) {
+    const page = { playing: world.now > 0, hasOpenedShare: ids.some((id) => id.startsWith('share')) };
     const [first] = suggestionsIn(world, world.run, page);
     if (first && first.id !== 'watch') {
       ids.push(first.id);
       execute(world, first.action);
-      const later = suggestionsIn(world, world.run, page).map(({ id }) => id);
-      if (first.id === 'onward') expect(later).toEqual(['onward', 'crashLeader', 'isolateLeader', 'share']);
     }
     advanceTo(world, world.now + 10 * MS);
   }
@@ -150,18 +155,38 @@ describe('always choosing the first suggestion', () => {
 
   test.each([3, 5, 7])('goes through each experiment once with %i servers, and ends at Break it', (servers) => {
     const majority = (servers + 1) / 2;
-    for (const seed of [1, 2, 3, 4])
-      expect(walk(create(seed, servers, { preVote: seed === 4 }))).toEqual([
+    for (const seed of [1, 2, 3, 4]) {
+      const world = create(seed, servers, { preVote: seed === 4 });
+      expect(walk(world)).toEqual([
         ...['crashLeader', 'writeWhileDown', 'restart', 'shareRecovery'],
         ...['isolateFollower', 'writeWhileIsolated', 'heal'],
         ...[...Array(majority).fill('loseMajority'), 'write', ...Array(majority).fill('restart')],
         'onward',
       ]);
+      const atEnd = suggestionsIn(world, world.run, { hasOpenedShare: true }).map(({ id }) => id);
+      expect(atEnd).toEqual(['onward', 'crashLeader', 'isolateLeader']);
+    }
   });
 
   test.each<[string, () => World]>([
     ['a run that is paused at its start', clusterAtStart],
     ['an isolated leader', () => clusterAfter(isolate(1))],
+    [
+      'a server that cuts have isolated',
+      () => clusterAfter(...[1, 3, 4, 5].map((b): TypedCommand => ({ name: 'cut', args: { a: 2, b } }))),
+    ],
+    [
+      'a paused server',
+      () => clusterAfter(crash(2), restart(2), isolate(2), HEAL, { name: 'pause', args: { server: 5 } }),
+    ],
+    [
+      'half of the servers, if that is enough',
+      () => {
+        const world = create(1, 4, { disabledRules: ['halfIsEnough'] });
+        for (const { id } of world.nodes.filter((node) => !isLeader(node)).slice(0, 2)) execute(world, crash(id));
+        return world;
+      },
+    ],
     ['two servers', () => create(1, 2)],
     ['four servers', () => create(1, 4)],
     ['CheckQuorum', () => create(1, 5, { checkQuorum: true })],
@@ -303,6 +328,8 @@ test('in random states, every suggestion is accepted and its label is true', { t
     // Random faults rarely leave a bare majority, but the suggestions themselves do.
     const random = createRandomSource(seed);
     const world = pickRandom(states, random);
+    const walked = walk(forkWorld(world));
+    expect(walked.length, `seed ${seed}: ${walked}`).toBeLessThan(MAX_ACTIONS);
     for (let step = 0; step < 20; step++) {
       const page = { playing: step % 4 === 3, hasOpenedShare: step > 8 };
       const suggestions = check(world, world.run, `seed ${seed}, step ${step}`, page);

@@ -51,7 +51,8 @@ const LATER_STAGES = {
   loseMajority(state) {
     const { leader, tried, disabledRules } = state;
     if (!leader || !tried.has('isolate') || tried.has('loseMajority')) return undefined;
-    const server = !selectHasLinkFault(state) && disabledRules.length === 0 && findRunningFollower(state);
+    const hasOtherFault = selectHasLinkFault(state) || serversOf(state).some(({ status }) => status === 'paused');
+    const server = !hasOtherFault && disabledRules.length === 0 && findRunningFollower(state);
     if (!server) return undefined;
     const isFirst = serversOf(state).every(({ status }) => status !== 'down');
     const crash = isFirst
@@ -77,7 +78,7 @@ const TABLE = {
   },
   write(state) {
     const leader = serversOf(state).find((server) => isLeaderThatCannotCommit(state, server));
-    if (!leader || state.commands.findLast(isWriteOrFault)?.name === 'write') return undefined;
+    if (!leader || hasWrittenSinceFault(state)) return undefined;
     return writeAt(state, leader, suggestionText.write(leader.id));
   },
   writeWhileDown: (state) => writeWithout(state, 'writeWhileDown', ({ status }) => status === 'down'),
@@ -115,7 +116,7 @@ const TABLE = {
     const server = servers.find((follower) => canWin(state, follower));
     return server && commandFor(server, 'timeout', suggestionText.timeOut(server.id));
   },
-  share: ({ commands }) => (commands.some(isWriteOrFault) ? SHARE : undefined),
+  share: ({ commands, hasOpenedShare }) => (!hasOpenedShare && commands.some(isWriteOrFault) ? SHARE : undefined),
 } satisfies Record<string, Row>;
 
 export type SuggestionId = keyof typeof TABLE;
@@ -139,6 +140,8 @@ export function suggestionsFor(state: SuggestionState): readonly TableSuggestion
 
 const isWriteOrFault = ({ name }: RunCommand): boolean => name === 'write' || findCommand(name)?.isFault === true;
 
+const hasWrittenSinceFault = ({ commands }: Situation): boolean => commands.findLast(isWriteOrFault)?.name === 'write';
+
 const commandFor = (
   { id }: ServerView,
   name: 'crash' | 'restart' | 'resume' | 'timeout',
@@ -159,7 +162,8 @@ function writeWithout(
   isAway: (server: ServerView) => boolean,
 ): Suggestion | undefined {
   const { leader, tried } = state;
-  if (!leader || tried.has(experiment) || !acceptsWrites(state, leader)) return undefined;
+  if (!leader || tried.has(experiment) || hasWrittenSinceFault(state) || !acceptsWrites(state, leader))
+    return undefined;
   const away = votersOf(state, leader).find((server) => server !== leader && isAway(server));
   return away && writeAt(state, leader, suggestionText[experiment](away.id));
 }

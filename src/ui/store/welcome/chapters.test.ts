@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { advance, createHistory, stepEvent } from '#history/index.ts';
+import { newsAt } from '#history/news/present.ts';
+import { eventHeading } from '#narration/news/event-heading.ts';
 import { headingOf } from '#narration/news/heading.ts';
 import { entryAt, lastIndex } from '#raft/core/log.ts';
 import { entryText } from '#sim/analysis/configuration.ts';
@@ -90,6 +92,17 @@ test('only two servers ever have x=2', () => {
       if (entry && entryText(entry) === 'x=2') holders.add(id);
     }
   expect([...holders]).toEqual([1, 2]);
+});
+
+test('at every event, it confirms only the writes x=1 and x=3', () => {
+  const history = createHistory(createOpeningRun());
+  const confirmed: string[] = [];
+  while (stepEvent(history)!.at < OPENING_END) {
+    const { latest } = newsAt(history);
+    const heading = latest && eventHeading({ ...latest, isForNewcomer: true }, 'raft');
+    if (heading?.why.includes('confirms')) confirmed.push(heading.text);
+  }
+  expect(confirmed).toEqual(['x=1 is committed', 'x=3 is committed']);
 });
 
 test('no message is in flight when the script acts', () => {
