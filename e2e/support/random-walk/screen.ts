@@ -9,8 +9,12 @@ export interface Screen {
   readonly address: string;
   /** Whether no element has the focus, or one that the user can't see. */
   readonly hasNoFocus: boolean;
+  /** Whether the focus is in the browser's own controls, as after Tab at the end of the page. */
+  readonly hasLeftPage: boolean;
   /** Whether the element that last had the focus is removed, hidden or disabled. */
   readonly isLastFocusGone: boolean;
+  /** The projector takes the focus from a clicked server on purpose, when the next event is selected. */
+  readonly isFocusInProjectedCluster: boolean;
   readonly canGoBack: boolean;
   readonly canGoForward: boolean;
 }
@@ -48,7 +52,9 @@ export function readScreen(): Screen {
     isPresenting: document.documentElement.hasAttribute('data-presenting'),
     address: location.href,
     hasNoFocus: focused === null || focused === document.body || isGone(focused),
+    hasLeftPage: !document.hasFocus(),
     isLastFocusGone: window.lastFocused !== undefined && isGone(window.lastFocused),
+    isFocusInProjectedCluster: document.querySelector('[data-presenting] [data-picture="cluster"] :focus') !== null,
     canGoBack: navigation.canGoBack,
     canGoForward: navigation.canGoForward,
   };

@@ -259,6 +259,8 @@ function findPassingFault(step: Step, before: Screen | null, after: Screen): str
   if (before === null) return undefined;
   if (step.keepsPresentation && before.isPresenting && !(after.isPresenting && after.address === before.address))
     return 'The presentation has lost its place.';
-  const isFocusLost = after.hasNoFocus && (after.isLastFocusGone || !step.mayClearFocus);
+  if (step.mayClearFocus && after.hasLeftPage) return undefined;
+  const mayClearFocus = step.mayClearFocus || before.isFocusInProjectedCluster;
+  const isFocusLost = after.hasNoFocus && (after.isLastFocusGone || !mayClearFocus);
   return isFocusLost && !before.hasNoFocus ? 'The focus is lost.' : undefined;
 }

@@ -39,6 +39,21 @@ test('a control that had the focus before the tracking began passes it on too', 
   expect(screen.getByRole('main')).toHaveFocus();
 });
 
+test('a control whose region moves keeps the focus, unless it had given it up', async () => {
+  const moveRegion = (): Promise<unknown> => {
+    const region = screen.getByRole('region');
+    region.remove();
+    screen.getByRole('main').prepend(region);
+    return waitForRecovery();
+  };
+  await moveRegion();
+  expect(button('Delete')).toHaveFocus();
+  button('Delete').blur();
+  document.body.click();
+  await moveRegion();
+  expect(document.body).toHaveFocus();
+});
+
 test('a control that becomes disabled passes the focus to its container', async () => {
   button('Delete').disabled = true;
   await waitForRecovery();

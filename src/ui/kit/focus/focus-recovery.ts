@@ -1,4 +1,4 @@
-/** Keeps the focus in the page when an overlay closes, or when the focused control is removed, hidden or disabled (WCAG 2.4.3). */
+/** Keeps the focus in the page when an overlay closes, or when the focused control is removed, moved, hidden or disabled (WCAG 2.4.3). */
 import { focusAsIfClicked } from './focus-source.ts';
 
 /** Temporary overlays, and the focus guards that Base UI places around a menu. */
@@ -41,7 +41,10 @@ export function trackLastFocus(fallback: () => HTMLElement | null): () => void {
     }, RECOVERY_DELAY_MS);
   };
   // Browsers differ in whether they fire an event when the focused element goes away.
-  const observer = new MutationObserver(scheduleCheck);
+  const observer = new MutationObserver((records) => {
+    refocusIfMoved(records);
+    scheduleCheck();
+  });
   observer.observe(document.body, { subtree: true, childList: true, attributeFilter: ['disabled', 'hidden', 'inert'] });
   const controller = new AbortController();
   const options = { capture: true, signal: controller.signal };
@@ -111,6 +114,16 @@ function replaceUnusableFocus(): void {
     ...[...document.querySelectorAll('main')].map((main) => main.parentElement!),
   ];
   containers.some((container) => isUsable(container) && holdFocus(container));
+}
+
+/** An element loses the focus when its region moves in the document, as when a phone's layout has another order. */
+function refocusIfMoved(records: readonly MutationRecord[]): void {
+  const [lost] = lastPath;
+  if (lost === undefined || !hasNoFocus() || !document.hasFocus()) return;
+  const hasMoved = records.some(({ removedNodes }) => [...removedNodes].some((node) => node.contains(lost)));
+  if (!hasMoved || !isUsable(lost)) return;
+  lost.focus({ preventScroll: true });
+  if (hasNoFocus()) holdFocus(lost);
 }
 
 /** Makes a container focusable until it loses the focus. Returns whether it got the focus. */
