@@ -113,7 +113,9 @@ export function readRunActivity(): RunActivity {
     hasEdit:
       window.runActivity.hasEdit || hasOwnLogs || Boolean(stored?.bookmarks.length || stored?.scenario?.isEdited),
     isOfferShown: isShown('[aria-label="Your last run"]'),
-    isInPlayground: document.querySelector('[data-control-id=run][aria-current=page]') !== null,
+    // A phone has the mode switch in place of the links to the pages.
+    isInPlayground:
+      document.querySelector('[data-control-id=run][aria-current=page]') !== null || isShown('[aria-label=Mode]'),
     isRunLent:
       buttons.some((name) => /^Back to the (slide|presentation|run)/.test(name.trim())) ||
       /[?&]embed|#(assignment|write-raft)/.test(location.href),
