@@ -1,12 +1,11 @@
 /** The status text that is shown next to a client. */
 import { greatest } from 'd3';
-import type { RunCommand } from '#sim/state/types.ts';
 import type { LinearizabilityConflict } from '#history/client-verdict.ts';
 import { dataText } from '#narration/core/names.ts';
 import type { ClientStatus } from '#sim/index.ts';
 import type { ClientOperationState, State } from '#ui/store/index.ts';
 import { NO_SERVER } from '#ui/geometry/server-ids.ts';
-import { userCommandsOf } from '#ui/store/run/user-commands.ts';
+import { countScriptedCommands } from '#ui/store/run/user-commands.ts';
 
 type OperationStatus = ClientStatus & Partial<Pick<ClientOperationState, 'result' | 'remark' | 'isOpeningSession'>>;
 
@@ -18,8 +17,8 @@ export function selectLatestOperation(
   { clientOperations, run }: Pick<State, 'clientOperations'> & Partial<Pick<State, 'run'>>,
   id = 1,
 ): ClientOperationState | undefined {
-  const writesIn = (commands: readonly RunCommand[]): number => commands.filter(({ name }) => name === 'write').length;
-  const openingWriteCount = writesIn(run?.commands ?? []) - writesIn(userCommandsOf(run ?? null));
+  const scripted = run ? run.commands.slice(0, countScriptedCommands(run)) : [];
+  const openingWriteCount = scripted.filter(({ name }) => name === 'write').length;
   const isFromUser = ({ request }: ClientOperationState) => Number(request > openingWriteCount);
   return greatest(
     clientOperations.filter(({ client }) => client === id),

@@ -4,6 +4,8 @@ import type { RunCommand } from '#sim/state/types.ts';
 
 export type Experiment = 'writeWhileDown' | 'restart' | 'isolate' | 'writeWhileIsolated' | 'loseMajority';
 
+const LINK_FAULTS: ReadonlySet<string> = new Set(['partition', 'cut', 'cutOneWay']);
+
 export function experimentsIn(commands: readonly RunCommand[], voters: readonly ServerId[]): ReadonlySet<Experiment> {
   const tried = new Set<Experiment>();
   const down = new Set<ServerId>();
@@ -13,7 +15,7 @@ export function experimentsIn(commands: readonly RunCommand[], voters: readonly 
     if (name === 'crash' && 2 * voters.filter((id) => down.has(id)).length >= voters.length) tried.add('loseMajority');
     if (name === 'restart' && down.delete(args.server)) tried.add('restart');
     if (name === 'partition' && args.sides.some((side) => side.length === 1)) tried.add('isolate');
-    hasCutLinks = ['partition', 'cut', 'cutOneWay'].includes(name) || (hasCutLinks && name !== 'healAll');
+    hasCutLinks = LINK_FAULTS.has(name) || (hasCutLinks && name !== 'healAll');
     if (name === 'write' && down.size > 0) tried.add('writeWhileDown');
     if (name === 'write' && hasCutLinks) tried.add('writeWhileIsolated');
   }

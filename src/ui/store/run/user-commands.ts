@@ -13,8 +13,12 @@ const DEMO_WRITES: readonly { readonly key: string; readonly value: string; read
 
 /** Returns a run's commands without those of the opening or of the demo at its start. */
 export function userCommandsOf(run: Pick<Run, 'seed' | 'commands'> | null): readonly RunCommand[] {
-  return run?.commands.slice(countOpeningCommands(run) || countDemoWrites(run.commands)) ?? [];
+  return run?.commands.slice(countScriptedCommands(run)) ?? [];
 }
+
+/** Returns the number of commands before the user's first one. */
+export const countScriptedCommands = (run: Pick<Run, 'seed' | 'commands'>): number =>
+  countOpeningCommands(run) || countDemoWrites(run.commands);
 
 function countDemoWrites(commands: readonly RunCommand[]): number {
   const firstOther = commands.findIndex(({ name, args, at }, i) => {
