@@ -36,7 +36,8 @@ test('by mouse: a wrong prediction leads to an explanation with an optional repl
   await lesson.expectPhase('explaining');
   await expect(lesson.text).toContainText('Your answer: x=1 first on every server');
   await expect(lesson.text).toContainText('Correct answer: x=2 first on every server');
-  await expect(lesson.text).toContainText('Writes are ordered by the time they were sent.');
+  await expect(lesson.text).toContainText('Why your answer is wrong: x=2 arrived first');
+  await expect(lesson.text).not.toContainText('Writes are ordered by the time they were sent.');
   await lesson.button('Replay').click();
   await lesson.button('Try it yourself').click();
   // This lesson's run has a manual clock.
