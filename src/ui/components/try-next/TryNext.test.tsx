@@ -79,6 +79,13 @@ describe.each<[string, () => Promise<void>, () => Promise<void>]>([
     expect(names()).toEqual(HEALTHY);
   });
 
+  test('follows a paused run that skips ahead, as it does with reduced motion', async () => {
+    renderList({ servers: serversWith(1, 2), playing: false });
+    await enter();
+    update({ servers: serversWith(1), currentTime: useStore.getState().currentTime + 1 });
+    expect(names()).toEqual(HEALTHY);
+  });
+
   test('adds a new suggestion at the end', async () => {
     renderList();
     await enter();

@@ -18,18 +18,19 @@ interface ShownSuggestions {
 }
 
 /**
- * The list changes immediately after a command, a jump, Play or Pause, and otherwise once the cluster has settled. While
- * the pointer or the keyboard's focus is on an action, it then only grows.
+ * The list changes immediately after a command, a jump, Play, Pause or a paused run's move, and otherwise once the cluster
+ * has settled. While the pointer or the keyboard's focus is on an action, it then only grows.
  */
 export function useSuggestions(limit: number): ShownSuggestions {
   const state = useStoreFields(...SUGGESTION_FIELDS, 'jumpCount');
   const { run, jumpCount, playing } = state;
+  const pausedAt = playing ? null : state.currentTime;
   const [hovered, setHovered] = useState<Place | null>(null);
   const [focused, setFocused] = useState<Place | null>(null);
-  const [shown, setShown] = useState({ run, jumpCount, playing, list: [] as Suggestions });
+  const [shown, setShown] = useState({ run, jumpCount, pausedAt, list: [] as Suggestions });
 
   const fitting = suggestionsFor(state);
-  const hasUserActed = run !== shown.run || jumpCount !== shown.jumpCount || playing !== shown.playing;
+  const hasUserActed = run !== shown.run || jumpCount !== shown.jumpCount || pausedAt !== shown.pausedAt;
   const isWatching = shown.list[0]?.id === 'watch';
   const isHeld = [hovered, focused].some((place) => place === 'other' || (place === 'first' && !isWatching));
   function chooseList(): Suggestions {
@@ -41,7 +42,7 @@ export function useSuggestions(limit: number): ShownSuggestions {
     return isHeld ? [...shown.list, ...added] : fitting;
   }
   const list = chooseList().slice(0, limit);
-  if (hasUserActed || labelsOf(list) !== labelsOf(shown.list)) setShown({ run, jumpCount, playing, list });
+  if (hasUserActed || labelsOf(list) !== labelsOf(shown.list)) setShown({ run, jumpCount, pausedAt, list });
 
   return {
     // The same label can stand for another command by now, because "the leader" can be another server.
