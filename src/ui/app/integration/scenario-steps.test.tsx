@@ -79,6 +79,16 @@ test('adding a question moves the focus to its text, also during playback and at
   expect(region('Scenario')).toHaveTextContent('Who wins?');
 });
 
+test('Q returns the focus to a caption that is still being edited', async () => {
+  await openCluster();
+  await press('q');
+  await user.keyboard('See ');
+  button('Done').focus();
+  await press('q');
+  await user.keyboard('S1');
+  expect(screen.getByRole('textbox', { name: 'Caption' })).toHaveValue('See S1');
+});
+
 test.each([
   ['figure-8', 'Figure 8 without the commit rule', 'See what happens when', stepsPanel],
   ['normal-election', 'A normal election', 'Watch a cluster elect', () => region('Scenario')],

@@ -337,8 +337,10 @@ function cycleTimeView(historyView: State['historyView']): void {
 
 function openNotesEditor(): void {
   actions.openPanel('notes');
-  // The editor would leave the focus on a playback control, and the note would be typed as shortcuts.
-  (document.activeElement as HTMLElement | null)?.blur();
+  const openField = document.querySelector<HTMLElement>('textarea[name=note]');
+  if (openField) openField.focus();
+  // A new editor would leave the focus on a playback control, and the note would be typed as shortcuts.
+  else (document.activeElement as HTMLElement | null)?.blur();
   void actions.openNotesEditor();
 }
 
