@@ -104,9 +104,9 @@ function withoutRetoldTimeouts(points: readonly TurningPoint[], isUnmarked: IsUn
     const servers = serversOf(point.parts);
     const isNews = (id: ServerId): boolean =>
       !streaks.has(id) || point.parts.some(({ server, isRoutine }) => server === id && !isRoutine);
-    const newcomers = servers.filter(isNews);
-    const earlier = [...new Set(servers.flatMap((id) => (newcomers.includes(id) ? [] : streaks.get(id)!)))];
-    for (const id of newcomers) streaks.set(id, []);
+    const streakStarters = servers.filter(isNews);
+    const earlier = [...new Set(servers.flatMap((id) => (streakStarters.includes(id) ? [] : streaks.get(id)!)))];
+    for (const id of streakStarters) streaks.set(id, []);
     for (const id of servers) streaks.get(id)!.push(point);
     if (isUnmarked(point) || point.asides) continue;
     if (causes.has(point)) {
@@ -115,7 +115,7 @@ function withoutRetoldTimeouts(points: readonly TurningPoint[], isUnmarked: IsUn
       );
       for (const each of absorbed) replacements.set(each, null);
       replacements.set(point, { ...point, parts: [...absorbed, point].flatMap(({ parts }) => parts) });
-    } else if (newcomers.length === 0) replacements.set(point, null);
+    } else if (streakStarters.length === 0) replacements.set(point, null);
   }
   return points.flatMap((point) => (replacements.has(point) ? (replacements.get(point) ?? []) : point));
 }

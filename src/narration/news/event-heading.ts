@@ -20,8 +20,8 @@ export interface EventHeading {
   readonly why: string;
 }
 
-/** For a reader who has not met the no-op entry or commitIndex yet. */
-type NewsToTell = EventNews & { readonly isForNewcomer?: boolean };
+/** A reader of the opening has not met the no-op entry or commitIndex yet. */
+type NewsToTell = EventNews & { readonly isInOpening?: boolean };
 
 /** `reason` replaces the usual one, but not what else the line below has to name. */
 export function eventHeading(news: NewsToTell, basis: News['basis'], reason = ''): EventHeading {
@@ -74,7 +74,7 @@ function ownHeading(news: NewsToTell, basis: News['basis']): Partial<EventHeadin
   if (kind === 'win') return winHeading(news);
   if (kind === 'stepDown') return stepDownHeading(news);
   if (repair?.stage === 'acknowledged') return acknowledgmentHeading(news, repair, basis);
-  if (committed) return basis === 'raft' ? commitHeading(row, committed, news.isForNewcomer) : {};
+  if (committed) return basis === 'raft' ? commitHeading(row, committed, news.isInOpening) : {};
   if (repair) return repairHeading(row, repair);
   const vote = find(row, 'votes');
   if (vote && !vote.isRepeat && basis === 'raft')
@@ -133,7 +133,7 @@ function winHeading(news: NewsToTell): Partial<EventHeading> {
       : lateVotes > 0
         ? `It gets ${votes + lateVotes} of ${voterCount} votes and needs ${votes}`
         : `${votes} of ${voterCount} votes are a majority`;
-  const noOp = appendNoteFor(row) && !news.isForNewcomer ? ' and appends a no-op' : '';
+  const noOp = appendNoteFor(row) && !news.isInOpening ? ' and appends a no-op' : '';
   return { text, why: `${majority}, so it leads term ${term}${noOp}.` };
 }
 
@@ -164,25 +164,26 @@ function stepDownHeading({ row, repair, previousTerm }: EventNews): Partial<Even
 }
 
 /** A picture shows an entry as committed before its leader knows, so the heading doesn't say that the leader commits it. */
-function commitHeading(row: EventRow, committed: CommittedSpan, isForNewcomer = false): EventHeading {
+function commitHeading(row: EventRow, committed: CommittedSpan, isInOpening = false): EventHeading {
   const { copies, voterCount, isJointConsensus, lastIndex } = find(row, 'commits')!;
   const holders = isJointConsensus
     ? 'Majorities of C_old and C_new have'
     : voterCount === 1
       ? 'The only voter has'
       : `${copies} of ${voterCount} voters have`;
-  const text = committedText(committed);
-  const confirmation = committed.entries.some(({ kind }) => kind === 'command')
-    ? `, so S${row.server} confirms the write`
-    : '';
-  const effect = isForNewcomer ? confirmation : `, so S${row.server} advances commitIndex to ${lastIndex}`;
+  const effect = isInOpening
+    ? confirmationText(row, committed)
+    : `, so S${row.server} advances commitIndex to ${lastIndex}`;
   return {
-    text,
+    text: committedText(committed),
     why:
       earlierTermReason(row, committed, holders) ||
       `${holders} acknowledged ${plural(sizeOf(committed), 'it', 'them')}${effect}.`,
   };
 }
+
+const confirmationText = ({ server }: EventRow, { entries }: CommittedSpan): string =>
+  entries.some(({ kind }) => kind === 'command') ? `, so S${server} confirms the write` : '';
 
 /** A majority commits only an entry from the leader's own term (§5.4.2). Returns '' if all entries are from that term. */
 function earlierTermReason({ server }: EventRow, committed: CommittedSpan, holders: string): string {

@@ -25,7 +25,7 @@ export function headingOf(view: HeadingView, shown: EventNews | null): Heading {
   const { headline, news, splitVote } = view;
   if (shown !== null) {
     const { text, why } = view.isWelcomeOpen
-      ? eventHeading({ ...shown, isForNewcomer: true }, news.basis)
+      ? eventHeading({ ...shown, isInOpening: true }, news.basis)
       : wordingOf(shown, news.basis);
     const context = splitVote ? headline.text : headline.summary;
     // The state says what the new replicas mean for the commit.

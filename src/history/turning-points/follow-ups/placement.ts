@@ -14,6 +14,11 @@ import {
 /** What comes before one of these and what follows it are told apart. */
 const DIVIDING_KINDS: readonly TurningKind[] = ['message', 'retry', 'giveUp', 'waitingRead', 'timeout'];
 const DIVISIBLE_KINDS: readonly TurningKind[] = ['deletion', 'stuckWrite', 'read', 'fault', 'commit', 'write'];
+/** The parts of a point that can lead to each of these follow-ups. */
+const LEADING_KINDS: Partial<Record<TurningKind, readonly TurningKind[]>> = {
+  giveUp: ['deletion', 'stepDown'],
+  catchUp: ['deletion', 'stepDown', 'fault'],
+};
 
 const eventsOf = ({ moment }: Pick<Occurrence, 'moment'>): number => moment.events;
 
@@ -111,10 +116,7 @@ const isTogether = (point: TurningPoint, followUp: Occurrence): boolean =>
 
 /** A leader that steps down answers its clients, or one server catches up, before the point is complete. */
 const isInTheMidst = (point: TurningPoint, followUp: Occurrence): boolean =>
-  (followUp.kind === 'catchUp' || followUp.kind === 'giveUp') &&
-  partsOf(point, 'deletion', 'stepDown', ...(followUp.kind === 'catchUp' ? (['fault'] as const) : [])).some(
-    (part) => eventsOf(part) <= eventsOf(followUp),
-  );
+  partsOf(point, ...(LEADING_KINDS[followUp.kind] ?? [])).some((part) => eventsOf(part) <= eventsOf(followUp));
 
 /** The result of an election says who voted. */
 export const isVoteIn = ({ main }: TurningPoint, { kind, news: { message } }: Occurrence): boolean =>

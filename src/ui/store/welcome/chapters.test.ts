@@ -99,7 +99,7 @@ test('at every event, it confirms only the writes x=1 and x=3', () => {
   const confirmed: string[] = [];
   while (stepEvent(history)!.at < OPENING_END) {
     const { latest } = newsAt(history);
-    const heading = latest && eventHeading({ ...latest, isForNewcomer: true }, 'raft');
+    const heading = latest && eventHeading({ ...latest, isInOpening: true }, 'raft');
     if (heading?.why.includes('confirms')) confirmed.push(heading.text);
   }
   expect(confirmed).toEqual(['x=1 is committed', 'x=3 is committed']);
