@@ -49,9 +49,10 @@ describe('in Live', () => {
     expect(catchUpsAfter('restart', { server: 2 })).toMatchObject([{ follower: 2, isUpToDate: true }]);
   });
 
-  test('a slow follower that was never away doesn’t', () => {
+  test('a slow follower that was back before the write doesn’t', () => {
     const history = clusterWithLeader();
-    newsAfter(history, 'healAll', {});
+    issueCommand(history, 'crash', { server: 2 });
+    newsAfter(history, 'restart', { server: 2 });
     issueCommand(history, ...WRITE);
     advance(history, history.world.now + 16 * MS);
     const { id } = messagesInFlight(history.world).find(({ body, to }) => 'entries' in body && to === 2)!;

@@ -30,6 +30,12 @@ test('an isolated server’s higher term does not hide the split vote of the oth
   expect(splitVoteAfter(5, `partition 5, timeout 5, timeout 5, ${TWO_EACH}`)?.term).toBe(1);
 });
 
+test('a request that is on its way to a server that is down doesn’t help to ask a majority', () => {
+  const rivals = 'crash 4, crash 5, timeout 1, timeout 2, timeout 3, deliver 1 2';
+  expect(splitVoteAfter(5, `${rivals}, drop 2 1, drop 2 3, drop 3 1, drop 3 2`)?.term).toBe(1);
+  expect(splitVoteAfter(5, `${rivals}, drop 2 1, drop 2 3, drop 3 1, drop 3 2, drop 1 3`)).toBeNull();
+});
+
 test.each([
   ['the fifth server can still vote', 5, TWO_EACH],
   ['the fifth server is only paused', 5, `pause 5, ${TWO_EACH}`],

@@ -109,6 +109,13 @@ describe('the suggestions', () => {
     expect([2, 3, 4].map(firstAfter)).toEqual(['isolateFollower', 'writeWhileIsolated', 'loseMajority']);
   });
 
+  test('don’t promise the loss of the majority while a rule is off', () => {
+    const world = clusterAfter(crash(2), restart(2), isolate(3), HEAL);
+    const firstWith = (disabledRules: string[]) =>
+      suggestionsIn(world, world.run, { hasOpenedShare: true, disabledRules })[0]!.id;
+    expect([firstWith([]), firstWith(['halfIsEnough'])]).toEqual(['loseMajority', 'onward']);
+  });
+
   test.each<[string, TypedCommand[], TypedCommand, string]>([
     ['an election', [], crash(1), 'restart'],
     ['a commit', [crash(2)], WRITE, 'restart'],
