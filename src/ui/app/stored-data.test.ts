@@ -644,6 +644,25 @@ describe('the fields that 1.6.0 added', () => {
   });
 });
 
+describe('the fields that 1.7.0 added', () => {
+  const { localStorage: items, sessionStorage: session } = RELEASES['./testing/releases/1.7.0.json']!;
+
+  test('a run that is not shown as text has its URL, and stays kept while another run is presented', async () => {
+    const stored = readStoredRun(JSON.parse(items['raftarium.run']!))!;
+    expect([stored.showsText, stored.urlHash]).toEqual([undefined, expect.stringMatching(/^1/)]);
+    const { actions, state } = await startTestStore((environment) => {
+      environment.localStorage = storageOf(items);
+      environment.presentation.savedPosition = session['raftarium.place']!;
+    });
+    await eventually(() => {
+      const { lesson, position } = state().lesson!;
+      expect(slideAt(lesson, position).headline).toBe('S2 is isolated');
+    });
+    expect(await actions.continueKeptRun()).toBe(true);
+    await eventually(() => expect(state().run!.commands).toEqual(stored.run.commands));
+  });
+});
+
 test('an unsaved run that was stored under two ids is listed once, and can be discarded', async () => {
   const { actions } = await startWith(storageOf(RELEASES['./testing/releases/1.2.0.json']!.localStorage));
   const listCopies = async () =>
@@ -667,4 +686,5 @@ test.each([
   '1.4.0',
   '1.5.0',
   '1.6.0',
+  '1.7.0',
 ])('the release %s has a sample', (name) => expect(Object.keys(RELEASES)).toContain(`./testing/releases/${name}.json`));
