@@ -23,6 +23,21 @@ test('a double tap crashes a server that its first tap moves', async ({ page }) 
   expect((await cluster.centerOf(3)).y).toBeLessThan(y - 50);
 });
 
+test('the offer of the last run takes its room from the logs, and not from the cluster', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await cluster.tap(4);
+  await cluster.cardAction('Crash').tap();
+  await expect(cluster.server(4)).toHaveAccessibleName(/down/);
+  await page.goto('./#cluster?seed=3');
+  await expect(page.getByRole('region', { name: 'Your last run' })).toBeVisible();
+  await expect(cluster.button('Show the logs')).toBeVisible();
+  await expect.poll(async () => (await cluster.centerOf(3)).y - (await cluster.centerOf(1)).y).toBeGreaterThan(120);
+  await cluster.button('Not now').tap();
+  await expect(page.getByRole('region', { name: 'Logs' })).toBeVisible();
+});
+
 test('a tap selects a server, its card runs its actions, and a long press opens its menu', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open({ seed: 6 });
