@@ -219,6 +219,13 @@ test.describe('on a phone', () => {
   });
 });
 
+test('on an upright tablet, a story’s slider is wide enough to drag', async ({ page }) => {
+  await page.setViewportSize({ width: 820, height: 1106 });
+  await page.goto('./#figure-8');
+  const slider = barOf(page).getByRole('slider');
+  await expect.poll(async () => (await slider.boundingBox())?.width).toBeGreaterThan(400);
+});
+
 test('a notice doesn’t cover Next', async ({ page }) => {
   await new Lesson(page).open();
   await expectStep(page, 1);
