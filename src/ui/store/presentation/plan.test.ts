@@ -39,6 +39,13 @@ test('the clicker goes through every slide of a plan in both directions, and ski
   expect(state().isPlanOutlineOpen).toBe(true);
 });
 
+test('a plan leaves the presenter’s own progress in its lessons alone', async () => {
+  const testStore = await presentPlan(0);
+  await pressClicker(testStore, '>>>>');
+  expect(testStore.state().lesson!.lesson.id).toBe('split-vote');
+  expect(testStore.state().progress.lessons).toEqual({});
+});
+
 test('a reload and a what-if return to the outline only if it was open', async () => {
   const testStore = await presentPlan(0);
   const { actions, state } = testStore;
