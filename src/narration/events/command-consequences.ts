@@ -13,7 +13,7 @@ export function commandConsequence(command: EventOutcomeOf<'userCommand'>): stri
 }
 
 const COMMAND_CONSEQUENCES: Readonly<Record<CommandName, Consequence>> = {
-  crash: 'The server keeps only the state that it has written to disk.',
+  crash: 'A crashed server keeps only the state that it has written to disk.',
   restart: ({ args }) =>
     argOf(args, 'lose') === 'all'
       ? 'The server comes back as a follower with an empty disk.'

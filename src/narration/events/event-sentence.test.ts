@@ -1155,7 +1155,7 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
     [
       { what: 'userCommand', name: 'crash', args: { server: 1 }, rejection: null },
       'You crash S1',
-      'The server keeps only the state that it has written to disk.',
+      'A crashed server keeps only the state that it has written to disk.',
       'you',
       'fault',
     ],
