@@ -107,7 +107,7 @@ test('a poll counts every answer through two rounds, a reload and a relay restar
     await relay.stop();
     await expect(presentation.button('Poll is reconnecting')).toBeVisible();
     await choose(second, 'D');
-    await choose(third, 'E');
+    await choose(third, 'A');
     await clicker('PageDown');
     await expectBars('Second round', [0, 0, 0, 1, 0]);
     await relay.restart('the-key-after-a-restart');
@@ -115,7 +115,7 @@ test('a poll counts every answer through two rounds, a reload and a relay restar
     await enterKey('the-key-after-a-restart');
     await expect(page.getByRole('dialog')).toContainText('3 students connected');
     await clicker('PageDown');
-    await expectBars('Second round', [0, 0, 0, 2, 1]);
+    await expectBars('Second round', [1, 0, 0, 2, 0]);
     await expectBars('First round', [0, 2, 0, 1, 0]);
     expect(await findTextProblems(page, 22)).toEqual([]);
     await expectAccessible(page);
@@ -128,7 +128,9 @@ test('a poll counts every answer through two rounds, a reload and a relay restar
     await clicker('PageDown');
     await expect(presentation.options.nth(3).getByRole('img', { name: 'Correct' })).toBeVisible();
     await expect(first.getByText('Your answer D is correct.')).toBeVisible();
-    await expect(third.getByText('The correct answer is D. You answered E.')).toBeVisible();
+    await expect(third.getByText('The correct answer is D. You answered A.')).toBeVisible();
+    await expect(third.getByRole('main').getByRole('img').first()).toBeAttached();
+    await expect(third.getByText('Why A is wrong')).toBeInViewport({ ratio: 1 });
   });
 
   await test.step('the results outlast the poll, and download as CSV', async () => {
@@ -141,7 +143,7 @@ test('a poll counts every answer through two rounds, a reload and a relay restar
     const download = page.waitForEvent('download');
     await card.getByRole('button', { name: 'Download results (CSV)' }).click();
     const rows = (await readFile(await (await download).path(), 'utf8')).trim().split('\r\n').slice(1);
-    expect(rows.map((row) => Number(row.split(',').at(-3)))).toEqual([0, 2, 0, 1, 0, 0, 0, 0, 2, 1]);
+    expect(rows.map((row) => Number(row.split(',').at(-3)))).toEqual([0, 2, 0, 1, 0, 1, 0, 0, 2, 0]);
   });
 
   await Promise.all(phones.map((phone) => phone.close()));

@@ -56,7 +56,7 @@ export function PhoneSlideView({ slide, question, answers, optionList, onChoose 
     <main
       className={styles.slide}
       data-has-picture={picture === null ? undefined : ''}
-      data-asking={isAsking || undefined}
+      data-options-first={isAsking || wrongAnswerFeedback ? '' : undefined}
     >
       <div className={styles.heading} aria-live="polite">
         <h1 ref={focusIfNothingIsFocused} tabIndex={-1}>
