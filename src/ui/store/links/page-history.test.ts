@@ -314,3 +314,17 @@ describe('the mode', () => {
     expect((await reloadPage(testStore)).state()).toMatchObject({ serverCount: 3, isStepByStep: false });
   });
 });
+
+test('a link opens its own step, although a presentation has just moved on from there', async () => {
+  const link = 'steps/elect+S1:+One/write:+Two?slide=1';
+  const { actions, state, environment } = await openLink(link);
+  await eventually(() => expect(state().lesson).not.toBeNull());
+  actions.startPresentation();
+  await settle();
+  actions.goToLessonStep(1);
+  await settle();
+  actions.leavePresentation();
+  actions.setPage('teach');
+  environment.navigateToHash(link);
+  await eventually(() => expect(state()).toMatchObject({ page: 'run', lesson: { position: { step: 0 } } }));
+});
