@@ -51,6 +51,34 @@ test('presenting steps keeps the position, and everything that can be undone or 
   await eventually(() => expect(state().stepRows.filter(({ id }) => id !== null)).toHaveLength(4));
 });
 
+test.each([
+  ['steps', 'elect S1\ncrash S4\n'],
+  ['a story', STORY],
+])('an exit while the slides of %s are opening returns to the run', async (_, text) => {
+  const testStore = await startTestStore();
+  const { actions, state, environment } = testStore;
+  await act(() => actions.openStoryText(text));
+  await act(() => actions.takeStep(crash(3)));
+  await goToRow(testStore, 1);
+  const before = placeOf(testStore);
+  const serve = environment.worker.serve!;
+  let requestsUntilExit = 0;
+  environment.worker.serve = (...request) => {
+    if (--requestsUntilExit === 0) queueMicrotask(actions.leavePresentation);
+    return serve(...request);
+  };
+
+  let exitRequest = 0;
+  do {
+    requestsUntilExit = ++exitRequest;
+    await act(actions.startPresentation);
+    await settle();
+    if (!state().presenting) expect(placeOf(testStore), `exit at request ${exitRequest}`).toEqual(before);
+  } while (!state().presenting);
+  expect(exitRequest).toBeGreaterThan(2);
+  expect(state().lesson).not.toBeNull();
+});
+
 test('a story is presented from its first slide, unless its author went back to a step', async () => {
   const testStore = await startTestStore();
   const { actions } = testStore;
