@@ -83,14 +83,21 @@ test('each download fails in turn, and the app says so and recovers without a re
   await page.keyboard.press('Escape');
   await recover('This dialog', press('s'), page.getByRole('dialog'), { isRepeated: true });
   await page.keyboard.press('Escape');
-  for (const name of ['Film (GIF)', 'Sequence diagram (Mermaid)']) {
+  // A dialog can open while the worker still lacks a file, for which the next link would wait too.
+  for (const [name, finishedText] of [
+    ['Film (GIF)', 'Download GIF'],
+    ['Sequence diagram (Mermaid)', 'Nothing has happened in this run yet'],
+  ] as const) {
+    const dialog = page.getByRole('dialog', { name: /film|sequence/i });
     const openExport = async () => {
+      if (await dialog.isVisible()) return;
       await page.keyboard.press('s');
       await chooseOutput(page, 'More');
       await cluster.button(name).click();
     };
-    await recover('needs', openExport, page.getByRole('dialog', { name: /film|sequence/i }), { isRepeated: true });
+    await recover('needs', openExport, dialog.getByText(finishedText), { isRepeated: true });
     await page.keyboard.press('Escape');
+    await expect(dialog).toBeHidden();
   }
   await recover('This link', goTo('figure-8'), page.getByText('1 of 18', { exact: true }));
   await recover('This link', goTo('lesson/several-copies'), page.locator('[data-lesson]').locator(counterAt(page, 1)));
