@@ -1,5 +1,3 @@
-import { findOnPath, installDebianPackages } from '#dev/browser/system-programs.ts';
-
 /** The few browser operations that the smoke test needs. Elements are found by XPath, which both drivers support. */
 export interface BrowserDriver {
   open(url: string): Promise<void>;
@@ -32,12 +30,3 @@ export function typingActions(text: string): readonly object[] {
 /** The text of the first matching element, or '' if there is none. */
 export const textAt = (browser: Pick<BrowserDriver, 'evaluate'>, xpath: string): Promise<string> =>
   browser.evaluate(`document.evaluate(${JSON.stringify(xpath)}, document, null, XPathResult.STRING_TYPE).stringValue`);
-
-/**
- * Returns the path of the first of these programs that is installed. If none is, it first tries to install the Debian
- * package.
- */
-export function findOrInstall(names: readonly string[], debianPackage: string): string | undefined {
-  if (findOnPath(names).length === 0) installDebianPackages([debianPackage]);
-  return findOnPath(names)[0];
-}

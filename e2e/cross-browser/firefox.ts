@@ -4,14 +4,13 @@
  */
 import { spawn } from 'node:child_process';
 import { on, once } from 'node:events';
-import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'playwright/test';
 import { WebSocket } from 'ws';
+import { findOrInstall } from '#dev/testing/programs.ts';
 import { freePort } from '../support/servers/free-port.ts';
-import { type BrowserDriver, clickActions, findOrInstall, typingActions, WINDOW_SIZE } from './driver.ts';
-
-const MACOS_FIREFOX = '/Applications/Firefox.app/Contents/MacOS/firefox';
+import { type BrowserDriver, clickActions, typingActions, WINDOW_SIZE } from './driver.ts';
 
 /** Remote control turns off updates and telemetry. These turn off the rest; the page is served from an IP address. */
 const NO_BACKGROUND_TRAFFIC = `
@@ -27,7 +26,7 @@ type Evaluation = { result: { value: string } } | { exceptionDetails: { text: st
 
 /** Returns undefined if Firefox is not installed. */
 export async function launchFirefox(): Promise<BrowserDriver | undefined> {
-  const path = existsSync(MACOS_FIREFOX) ? MACOS_FIREFOX : findOrInstall(['firefox-esr', 'firefox'], 'firefox-esr');
+  const path = findOrInstall('firefox');
   if (path === undefined) return undefined;
 
   const profile = mkdtempSync(test.info().outputPath('profile'));

@@ -2,8 +2,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect } from 'playwright/test';
+import { findOrInstall } from '#dev/testing/programs.ts';
 import { freePort } from '../support/servers/free-port.ts';
-import { type BrowserDriver, clickActions, findOrInstall, typingActions, WINDOW_SIZE } from './driver.ts';
+import { type BrowserDriver, clickActions, typingActions, WINDOW_SIZE } from './driver.ts';
 
 /** The key under which WebDriver returns the id of an element. */
 const ELEMENT_ID = 'element-6066-11e4-a52e-4f735466cecf';
@@ -11,8 +12,8 @@ const SCRIPT_TIMEOUT_MS = 240_000;
 
 /** Returns undefined if WebKitWebDriver or Xvfb is not installed. */
 export async function launchWebKit(): Promise<BrowserDriver | undefined> {
-  const driverPath = findOrInstall(['WebKitWebDriver'], 'webkit2gtk-driver');
-  const xvfbPath = findOrInstall(['Xvfb'], 'xvfb');
+  const driverPath = findOrInstall('webKitDriver');
+  const xvfbPath = findOrInstall('xvfb');
   if (driverPath === undefined || xvfbPath === undefined) return undefined;
 
   // Xvfb picks a free display and prints its number once it accepts connections.

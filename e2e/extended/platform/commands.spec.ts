@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, type Page, test } from 'playwright/test';
-import { requireToolchain } from '#dev/testing/toolchains.ts';
+import { requireProgram } from '#dev/testing/programs.ts';
 import type { PackagePointer } from '#formats/site-package.ts';
 import { BUILD_FOLDER } from '../../support/servers/build-folder.ts';
 import { freePort } from '../../support/servers/free-port.ts';
@@ -64,7 +64,7 @@ async function copyCommand(page: Page, purpose: string): Promise<string> {
 
 test('the commands on Your Raft and Teach run in an empty folder, without a registry', async ({ page, context }) => {
   test.slow();
-  requireToolchain('python', { skip: () => test.skip() as never });
+  requireProgram('python', { skip: () => test.skip() as never });
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const { package: name } = JSON.parse(readFileSync(join(BUILD_FOLDER, 'cli.json'), 'utf8')) as PackagePointer;
   expect(readFileSync(join(BUILD_FOLDER, 'sw.js'), 'utf8')).not.toContain(name);

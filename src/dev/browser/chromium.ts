@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { repositoryRoot } from '../setup/install.ts';
-import { findOnPath, installDebianPackages } from './system-programs.ts';
+import { findOnPath, installDebianPackages, waitForDebianPackages } from './system-programs.ts';
 
 /**
  * The environment variable with the path of the browser to use. The browser tests also read the chosen path from it.
@@ -22,13 +22,15 @@ export const CHROMIUM_ARGUMENTS = [
 
 const FONTS_PACKAGE = 'fonts-liberation';
 
+/** The shell is half the download of the whole browser and runs the tests faster. Older Debian releases lack it. */
+export const CHROMIUM_PACKAGES = ['chromium-headless-shell', FONTS_PACKAGE];
+
 /** Downloads the whole browser, because Playwright doesn't tell the path of its headless shell. */
 export const PLAYWRIGHT_INSTALL_COMMAND = 'npx playwright install --no-shell chromium';
 
 /** The ways to install Chromium, in the order in which they are tried. */
 const INSTALLERS = [
-  // The shell is half the download of the whole browser and runs the tests faster. Older Debian releases lack it.
-  () => installDebianPackages(['chromium-headless-shell', FONTS_PACKAGE]),
+  () => installDebianPackages(CHROMIUM_PACKAGES),
   () => installDebianPackages(['chromium', FONTS_PACKAGE]),
   () => spawnSync(PLAYWRIGHT_INSTALL_COMMAND, { cwd: repositoryRoot, shell: true, stdio: 'inherit' }),
 ];
@@ -44,6 +46,8 @@ export async function ensureChromium(): Promise<string> {
       `${CHROMIUM_VARIABLE} is set to '${configuredPath}', but that program could not be launched as Chromium.`,
     );
   }
+  // A browser can launch before its fonts are installed.
+  waitForDebianPackages();
   const existingPath = await findBrowser();
   if (existingPath) return existingPath;
   for (const install of INSTALLERS) {
@@ -56,6 +60,9 @@ export async function ensureChromium(): Promise<string> {
       `or set ${CHROMIUM_VARIABLE} to the path of such a browser, then try again.`,
   );
 }
+
+export const hasSystemChromium = (): boolean =>
+  Boolean(process.env[CHROMIUM_VARIABLE]) || systemBrowsers().some(existsSync);
 
 async function findBrowser() {
   const { chromium } = await import('playwright');

@@ -9,19 +9,29 @@ export function findOnPath(names: readonly string[]): string[] {
   return names.flatMap((name) => folders.map((folder) => join(folder, name))).filter(existsSync);
 }
 
+const canInstall = (): boolean => existsSync('/etc/debian_version') && process.getuid?.() === 0;
+
+/** Several processes install at the same time, and apt-get fails instead of waiting for another instance. */
+const INSTALLATION_LOCK = '/var/lib/apt';
+
 /**
  * Installs packages with apt-get when running as root on Debian or a derivative, as in a CI container. Does nothing
  * elsewhere.
  */
 export function installDebianPackages(packages: readonly string[]) {
-  if (!existsSync('/etc/debian_version') || process.getuid?.() !== 0) return;
+  if (!canInstall()) return;
   console.log(`Installing ${packages.join(', ')} with apt-get ...`);
   const spawnOptions: SpawnSyncOptions = {
     stdio: ['ignore', 'ignore', 'inherit'],
     env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' },
   };
-  // Test files install in parallel, and apt-get fails instead of waiting for another instance.
-  const aptGet = (...args: string[]) => spawnSync('flock', ['/var/lib/apt', 'apt-get', '-qq', ...args], spawnOptions);
+  const aptGet = (...args: string[]) =>
+    spawnSync('flock', [INSTALLATION_LOCK, 'apt-get', '-qq', ...args], spawnOptions);
   aptGet('update');
   aptGet('install', '-y', '--no-install-recommends', ...packages);
+}
+
+/** Returns once no other process is installing packages for the tests. */
+export function waitForDebianPackages(): void {
+  if (canInstall()) spawnSync('flock', [INSTALLATION_LOCK, 'true']);
 }

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { requireToolchain } from '#dev/testing/toolchains.ts';
+import { requireProgram } from '#dev/testing/programs.ts';
 import { readStateLines } from '#your-raft/log-analysis/testing/read-state-lines.ts';
 import { type SnippetLanguage, STATE_LINE_EXAMPLE, STATE_LINE_SNIPPETS } from './snippets.ts';
 
@@ -88,7 +88,7 @@ fn main() {
 
 /** The timeout leaves time to install a toolchain. */
 test.for(STATE_LINE_SNIPPETS)('the $label snippet prints state lines', { timeout: 600_000 }, (snippet, context) => {
-  const toolchain = requireToolchain(snippet.language, context);
+  const toolchain = requireProgram(snippet.language, context);
   const { file, args, otherFiles = {}, executable, source } = PROGRAMS[snippet.language];
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-snippet-'));
   context.onTestFinished(() => rmSync(folder, { recursive: true }));

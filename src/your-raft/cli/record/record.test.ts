@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { requireToolchain } from '#dev/testing/toolchains.ts';
+import { requireProgram } from '#dev/testing/programs.ts';
 import { runCli } from '#cli/cli.ts';
 import { startFakeThread } from '#cli/testing/fake-thread.ts';
 import { callCli, createTempFolder, type TempFolder } from '#cli/testing/session.ts';
@@ -17,7 +17,7 @@ let go: string;
 beforeAll(() => void (folder = createTempFolder()));
 afterAll(() => folder.remove());
 beforeEach((context) => {
-  go = requireToolchain('go', context);
+  go = requireProgram('go', context);
   rmSync(folder.path('lab'), { recursive: true, force: true });
   cpSync(STAND_IN, folder.path('lab'), { recursive: true });
   vi.stubEnv('INIT_CWD', folder.path('lab/raft'));
@@ -106,7 +106,7 @@ test.each(['deadlock', 'blockedHandler'])(
 
 describe('with a process for each server', () => {
   beforeEach((context) => {
-    requireToolchain('make', context);
+    requireProgram('make', context);
     cpSync(new URL('process-lab', STAND_IN), folder.path('lab'), { recursive: true });
     vi.stubEnv('INIT_CWD', folder.path('lab'));
   }, INSTALL_TIMEOUT_MS);
