@@ -32,8 +32,22 @@ const FEATURES_THAT_START_RENDERERS = [
   'WebUIReloadButton',
 ];
 
+/** A test's page lives for seconds, so compiling code early or optimizing it rarely pays off. */
+const V8_ARGUMENTS = [
+  '--max-lazy',
+  '--no-concurrent-sparkplug',
+  '--invocation-count-for-maglev=8000',
+  '--invocation-count-for-turbofan=60000',
+  // Garbage is collected less often, and by one thread, because no core is free to help.
+  '--min-semi-space-size=16',
+  '--initial-old-space-size=300',
+  '--single-threaded-gc',
+  '--no-flush-bytecode',
+];
+
 export const TEST_CHROMIUM_ARGUMENTS: string[] = [
   ...CHROMIUM_ARGUMENTS,
   `--disable-features=${[...FEATURES_THAT_PLAYWRIGHT_DISABLES, ...FEATURES_THAT_START_RENDERERS].join()}`,
   '--disable-gpu',
+  `--js-flags=${V8_ARGUMENTS.join(' ')}`,
 ];
