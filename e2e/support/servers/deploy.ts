@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
-import { join } from 'node:path';
 import { readFiles } from '#cli/server/static-files.ts';
 import { replaceFolder } from '#dev/build/site.ts';
+import { BUILD_FOLDER } from './build-folder.ts';
 
-const BUILD_FOLDER = join(import.meta.dirname, '../../../dist');
+/** These are three quarters of the site's bytes, and no test of an update opens one. */
+const EMPTIED_FILES = /^(first-slides|lessons|manual)\/|\.tgz$/;
 
 /**
  * Replaces the folder with another version of the site, as GitHub Pages does: every script and style sheet gets a new
@@ -12,7 +13,8 @@ const BUILD_FOLDER = join(import.meta.dirname, '../../../dist');
 export function deploy(folder: string, version: string, editCode = (code: string): string => code): void {
   const rename = (text: string): string => text.replaceAll(/(-[\w-]{8})(\.(js|css))\b/g, `$1${version}$2`);
   const files = new Map<string, string | Buffer>();
-  for (const [path, content] of readFiles(BUILD_FOLDER)) {
+  for (const [path, builtContent] of readFiles(BUILD_FOLDER)) {
+    const content = EMPTIED_FILES.test(path) ? '' : builtContent;
     const text = /\.(js|html)$/.test(path) && editCode(rename(String(content)));
     files.set(editCode(rename(path)), text ? text.replace('<html ', `<html data-version=${version} `) : content);
   }

@@ -16,7 +16,7 @@ const TASK = '#lesson/an-ordered-log/apply-everywhere';
 
 const heading = () => screen.getByRole('heading', { level: 1 });
 const picture = () => document.querySelector('[data-step-picture]')!;
-const waitForButton = (name: string | RegExp) => waitUntil(() => expect(button(name)).toBeVisible());
+const waitForButton = (name: string | RegExp) => waitUntil(() => expect(queryButton(name)).toBeVisible());
 
 async function open(link: string, options?: AppOptions): Promise<void> {
   await renderApp(link, options);
