@@ -21,6 +21,7 @@ export default defineConfig({
   forbidOnly: Boolean(process.env['CI']),
   // In CI, a flaky test doesn't block a change. The report lists it, and it still needs fixing.
   retries: process.env['CI'] ? 1 : 0,
+  reporter: [[process.env['CI'] ? 'dot' : 'list'], ['./support/time-reporter.ts']],
   timeout: 90_000,
   expect: { timeout: 15_000, toPass: { intervals: [50, 100, 250] } },
   use: {

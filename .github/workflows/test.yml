@@ -1,3 +1,5 @@
+# Runs the tests of .ci/run, in parallel, for each pull request and each push to main.
+# They include a fixed sample of each seed range and sweep. full-test.yml runs the rest.
 name: Test
 
 on:

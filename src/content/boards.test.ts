@@ -13,7 +13,8 @@ import { offeredMoves, openCachedBoard, resultOf, splitMoves } from '#board/test
 import { createPlainSearch } from '#board/testing/plain-search.ts';
 import { formatBoardTranscript, nearMissOn } from '#board/testing/transcript.ts';
 import type { MoveId, StepwiseBoard } from '#board/types.ts';
-import { scaledCaseCount } from '#dev/testing/cases.ts';
+import { sampleOf, scaledCaseCount } from '#dev/testing/cases.ts';
+import { hasChangedSinceRelease } from '#dev/testing/release/digests.ts';
 import { getRuleNecessity } from '#model-checker/index.ts';
 import { advanceTo, forkWorld } from '#sim/index.ts';
 import { messagesInFlight } from '#sim/network/network.ts';
@@ -28,10 +29,20 @@ import { NEAR_MISSES } from './testing/near-misses.ts';
 const SECOND = 1_000_000;
 const BOARDS = new Map([...lessonBoards(), ...levelBoards()]);
 
+/** The boards that also get the searches and the random moves. */
+const SWEPT_BOARDS = sampleOf([...BOARDS.keys()], {
+  isRequired(name) {
+    const [lessonId, stepId] = name.split('/');
+    const isLevel = levelBoards().some(([levelName]) => levelName === name);
+    return hasChangedSinceRelease(isLevel ? `level/${stepId}` : `lesson/${lessonId}`);
+  },
+});
+
 describe.each([...BOARDS])('%s', (name, setup) => {
   const { board } = setup;
   const { solution } = board;
   const nearMisses = NEAR_MISSES[name]?.map(splitMoves) ?? [];
+  const isSwept = SWEPT_BOARDS.includes(name);
   let cachedGame: BoardGame | undefined;
   const sharedGame = () => (cachedGame ??= openCachedBoard(setup));
   afterAll(() => (cachedGame = undefined));
@@ -115,7 +126,7 @@ describe.each([...BOARDS])('%s', (name, setup) => {
   });
 
   // The tests of random steps read the sentences of a board of steps.
-  test.skipIf(board.kind === 'steps')(
+  test.runIf(isSwept && board.kind !== 'steps')(
     'tells the truth after any two moves, and after any move away from its solution or its near misses',
     { tags: ['slow'] },
     () => {
@@ -148,7 +159,7 @@ describe.each([...BOARDS])('%s', (name, setup) => {
     }
   });
 
-  test('its hints lead to the goal after random moves', { tags: ['slow'] }, async () => {
+  test.runIf(isSwept)('its hints lead to the goal after random moves', { tags: ['slow'] }, async () => {
     const game = openBoard(setup);
     for (const picks of await fc.sample(fc.array(fc.nat(), { minLength: 1, maxLength: 6 }), {
       seed: 1,
@@ -174,7 +185,7 @@ describe.each([...BOARDS])('%s', (name, setup) => {
   });
 
   // A board of steps claims no dead end, and its hints need not be the shortest.
-  test.skipIf(board.kind === 'steps')(
+  test.runIf(isSwept && board.kind !== 'steps')(
     'its hints and dead ends agree with a search without reductions',
     { tags: ['slow'] },
     () => {

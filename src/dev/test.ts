@@ -3,20 +3,33 @@
  * clone.
  */
 import { spawnSync } from 'node:child_process';
+import { mkdtempDisposableSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { errorLine } from '#cli/escape-controls.ts';
 import { installMissingPackages } from './setup/install.ts';
-import { commandsFor } from './setup/test-suites.ts';
+import { commandsFor, describeCommand, type TestCommand } from './setup/test-suites.ts';
+import { listSlowestFiles, TIMES_FILE_VARIABLE } from './testing/file-times.ts';
 
 const commands = readCommands();
 installMissingPackages();
 
-for (const command of commands) {
-  if (spawnSync(command, { shell: true, stdio: 'inherit' }).status === 0) continue;
-  console.error(`Failed: ${command}`);
-  process.exit(1);
+using timesFolder = mkdtempDisposableSync(join(tmpdir(), 'raftarium-times-'));
+const timesFile = join(timesFolder.path, 'times.jsonl');
+const failedCommand = commands.find((command) => !passes(command));
+for (const line of listSlowestFiles(timesFile)) console.log(line);
+if (failedCommand) {
+  console.error(`Failed: ${describeCommand(failedCommand)}`);
+  process.exitCode = 1;
 }
 
-function readCommands() {
+function passes(command: TestCommand): boolean {
+  console.log(`Running ${describeCommand(command)}`);
+  const env = { ...process.env, ...command.variables, [TIMES_FILE_VARIABLE]: timesFile };
+  return spawnSync(command.line, { shell: true, stdio: 'inherit', env }).status === 0;
+}
+
+function readCommands(): readonly TestCommand[] {
   try {
     return commandsFor(process.argv.slice(2));
   } catch (error) {

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { SCENARIO_LIBRARY } from '#content/scenarios/index.ts';
-import { FIRST_SEED, scaledCaseCount } from '#dev/testing/cases.ts';
+import { FIRST_SEED, seedsFor } from '#dev/testing/cases.ts';
 import { framesOf } from './drawing/film/frames.ts';
 import type { Frames } from './drawing/film/sprite.ts';
 import { drawStill } from './drawing/still/draw.ts';
@@ -9,7 +9,7 @@ import { layOutStills } from './drawing/still/layout.ts';
 import { filmStory, type StorySource } from './story/tell.ts';
 import { serverOrderOf } from './story/types.ts';
 import { falseFlightsIn, falseStatesIn, timesOf } from './testing/film-falsehoods.ts';
-import { randomSource, seedsFrom } from './testing/random-sources.ts';
+import { randomSource } from './testing/random-sources.ts';
 import { factsOf } from './testing/run-facts.ts';
 import { scenarioSourceOf } from './testing/stories.ts';
 
@@ -47,8 +47,7 @@ describe('a film shows only the states and the messages of its run, in their ord
 
   test('in a random story', () => expect(faultsOfSeeds([FIRST_SEED])).toEqual([]));
 
-  test('in many random stories', () =>
-    expect(faultsOfSeeds(seedsFrom(FIRST_SEED + 1, scaledCaseCount(20)))).toEqual([]));
+  test('in many random stories', () => expect(faultsOfSeeds(seedsFor(20, 1))).toEqual([]));
 
   test('if several AppendEntries for the same index arrive together', () =>
     expect(faultsOfSeeds([25, 96])).toEqual([]));

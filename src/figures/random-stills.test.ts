@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { SCENARIO_LIBRARY } from '#content/scenarios/index.ts';
-import { FIRST_SEED, scaledCaseCount } from '#dev/testing/cases.ts';
+import { FIRST_SEED, seedsFor } from '#dev/testing/cases.ts';
 import { forkHistory } from '#history/index.ts';
 import { drawFigure } from './drawing/figure.ts';
 import { planSlides } from './drawing/slides.ts';
@@ -75,8 +75,7 @@ describe.for([
 
   test('in a few random stories', () => expect(faultsOfSeeds(seedsFrom(FIRST_SEED, 2))).toEqual([]));
 
-  test('in many random stories', () =>
-    expect(faultsOfSeeds(seedsFrom(FIRST_SEED + 2, scaledCaseCount(count)))).toEqual([]));
+  test('in many random stories', () => expect(faultsOfSeeds(seedsFor(count, 2))).toEqual([]));
 });
 
 test.each([

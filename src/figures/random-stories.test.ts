@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest';
-import { SCENARIO_LIBRARY } from '#content/scenarios/index.ts';
-import { FIRST_SEED, scaledCaseCount } from '#dev/testing/cases.ts';
+import { FIRST_SEED, sampledCaseCount } from '#dev/testing/cases.ts';
+import { sweptScenarios } from '#dev/testing/release/swept-content.ts';
 import { PANEL_LAYOUTS } from '#formats/scenario/figure-setting.ts';
 import { worldAt } from '#history/record/replay.ts';
 import { listActions } from '#history/steps/actions.ts';
@@ -242,13 +242,13 @@ describe('a figure has no overlapping or stray label, no missing message and no 
 
   test('if a loss stands between two other notes', () => expect(faultsOfSeeds([9_400_491])).toEqual([]));
 
-  const firstSeeds = Array.from({ length: scaledCaseCount(4) }, (_, i) => FIRST_SEED + 8 + 100 * i);
-  test.for(firstSeeds)('in 100 random stories from seed %i', (first) =>
-    expect(faultsOfSeeds(seedsFrom(first, 100))).toEqual([]),
+  const firstSeeds = Array.from({ length: sampledCaseCount(20) }, (_, i) => FIRST_SEED + 8 + 20 * i);
+  test.for(firstSeeds)('in 20 random stories from seed %i', (first) =>
+    expect(faultsOfSeeds(seedsFrom(first, 20))).toEqual([]),
   );
 
-  test('in every built-in scenario', () => {
-    const faults = SCENARIO_LIBRARY.flatMap(({ name, text }) =>
+  test('in the built-in scenarios', () => {
+    const faults = sweptScenarios().flatMap(({ name, text }) =>
       faultsIn(scenarioSourceOf(text)).map((fault) => `${name}: ${fault}`),
     );
     expect(faults).toEqual([]);

@@ -1,15 +1,14 @@
-import { join } from 'node:path';
 import type { Page, ViewportSize } from 'playwright/test';
-import { runnerImport } from 'vite';
 import { lessonFromScenario } from '#content/lessons/from-scenario.ts';
 import { CORE_COURSE_ID } from '#content/lessons/next-lesson.ts';
 import { createLessonPlans } from '#content/lessons/plans.ts';
 import { SYLLABUS_TOPICS } from '#content/lessons/topics.ts';
 import type { AnswerPrompt, Lesson } from '#content/lessons/types.ts';
-import type { LibraryScenario } from '#content/scenarios/index.ts';
+import { IS_FULL_RUN } from '#dev/testing/cases.ts';
 import { runScenarioWithHistory } from '#formats/scenario/index.ts';
 import { parseValidScenario } from '#formats/scenario/testing/scenarios.ts';
 import { findMessageMentions, findStateMentions, findUndrawn } from '#ui/components/teaching/slide/testing/mentions.ts';
+import { importContent } from '../../support/content.ts';
 import { createTestWithSharedPage, expect } from '../../support/test.ts';
 
 const PHONE = { width: 390, height: 664 };
@@ -28,6 +27,27 @@ const TOO_LONG_FOR_EMBEDS = [
   'three-in-a-row?slide=3',
 ];
 
+/** These lessons have had a picture or an option out of view. */
+const FORMERLY_FAILING_LESSONS = [
+  ...['an-ordered-log', 'catching-up', 'figure-7', 'figure-8-rule', 'safety-argument', 'snapshot-meets-log'],
+  'what-may-go',
+];
+/** The questions of these steps have been too long for a phone or an embed. */
+const FORMERLY_FAILING_STEPS = [
+  ...['ask-a-majority/log', 'ask-a-majority/read-index', 'back-with-term-17/prevote', 'both-must-agree/leader-crashes'],
+  ...['bug-of-2015/cure', 'counting-leader/two-leaders', 'deaf-leader/loyal-voters', 'leases/lease'],
+  ...['log-repair/what-remains', 'members-in-two-minutes/two-leaders', 'new-leader-waits/rule'],
+  ...['normal-election/next-election', 'reading-at-followers/follower', 'reading-at-followers/monotonic'],
+  ...['removing-the-leader/too-early', 'replacing-a-server/other-order', 'safety-argument/commit-rule'],
+  ...['safety-argument/log-matching', 'safety-argument/voter', 'send-it-again/expired', 'send-it-again/session'],
+  ...['stale-read/bars', 'what-may-go/which-entries'],
+];
+/** So have questions of these stories. */
+const FORMERLY_FAILING_STORIES = [
+  ...['deaf-leader-loyal-voters', 'figure-7', 'figure-7-skipping', 'figure-8', 'new-leader-reads-early'],
+  ...['other-members', 'retry-twice', 'retry-with-session', 'sessions-ignored', 'split-vote', 'three-in-a-row'],
+];
+
 const test = createTestWithSharedPage();
 test.use({
   viewport: PHONE,
@@ -35,22 +55,17 @@ test.use({
   contextOptions: { reducedMotion: 'reduce' },
 });
 
-/** Only Vite can import the files of scenarios. */
-const importContent = async <Module>(folder: string): Promise<Module> =>
-  (await runnerImport<Module>(join(import.meta.dirname, `../../../src/content/${folder}/index.ts`))).module;
-
-let lessons: readonly Lesson[] = [];
-test.beforeAll(async () => {
-  if (lessons.length === 0) lessons = (await importContent<{ LESSONS: readonly Lesson[] }>('lessons')).LESSONS;
-});
-
 for (const { id: topic } of SYLLABUS_TOPICS)
   test(`on a phone, every step in ${topic} has its whole picture in view, with its question and options`, async ({
     page,
   }) => {
     test.slow();
-    const lessonsOfTopic = lessons.filter((lesson) => lesson.topic === topic);
-    expect(lessonsOfTopic.flatMap(({ steps }) => steps).length).toBeGreaterThan(10);
+    const { sweptLessons } = await importContent();
+    const lessonsOfTopic = sweptLessons({ offset: 1, formerFailures: FORMERLY_FAILING_LESSONS }).filter(
+      (lesson) => lesson.topic === topic,
+    );
+    if (IS_FULL_RUN) expect(lessonsOfTopic.flatMap(({ steps }) => steps).length).toBeGreaterThan(10);
+    test.skip(lessonsOfTopic.length === 0, 'The sample has no lesson on this topic.');
     const problems: string[] = [];
     for (const lesson of lessonsOfTopic) problems.push(...(await sweepLesson(page, lesson)));
     expect(problems).toEqual([]);
@@ -61,8 +76,9 @@ test('on a phone, every foreseen mistake of the core course has the first senten
 }) => {
   test.slow();
   await page.setViewportSize(PHONE);
-  const { lessonIds } = createLessonPlans(lessons).find(({ id }) => id === CORE_COURSE_ID)!;
-  const mistakes = lessons
+  const { LESSONS, sweptLessons } = await importContent();
+  const { lessonIds } = createLessonPlans(LESSONS).find(({ id }) => id === CORE_COURSE_ID)!;
+  const mistakes = sweptLessons({ offset: 2 })
     .filter(({ id }) => lessonIds.includes(id))
     .flatMap(({ id, steps }) =>
       steps.flatMap(({ id: stepId, question }, i) =>
@@ -74,7 +90,7 @@ test('on a phone, every foreseen mistake of the core course has the first senten
         })),
       ),
     );
-  expect(mistakes.length).toBeGreaterThan(60);
+  expect(mistakes.length).toBeGreaterThan(IS_FULL_RUN ? 60 : 5);
   const problems: string[] = [];
   let round = -1;
   for (const { link, step, mistake, enter } of mistakes.toSorted((a, b) => a.mistake - b.mistake)) {
@@ -97,13 +113,20 @@ test('on a phone, every question of a story is in view with its picture and its 
   expect(await sweepQuestions(page, './', await storyQuestions(), [PHONE])).toEqual([]);
 });
 
+test('on a phone, the questions that have been too long are in view with their pictures and options', async ({
+  page,
+}) => {
+  test.slow();
+  const questions = (await lessonQuestions()).filter(hasFailedBefore);
+  expect(questions).toHaveLength(FORMERLY_FAILING_STEPS.length);
+  await forgetAnswers(page);
+  expect(await sweepQuestions(page, './', questions, [PHONE])).toEqual([]);
+});
+
 for (const kind of ['lesson', 'story'])
   test(`in an embed, every question of a ${kind} is in view with its picture and its options`, async ({ page }) => {
     test.slow();
-    const questions =
-      kind === 'story'
-        ? await storyQuestions()
-        : lessons.flatMap((lesson) => questionsOf(lesson, (i) => `lesson/${lesson.id}/${lesson.steps[i]!.id}`));
+    const questions = await (kind === 'story' ? storyQuestions() : lessonQuestions());
     const tooLong = questions.filter(({ link }) => TOO_LONG_FOR_EMBEDS.includes(link));
     const others = questions.filter((question) => !tooLong.includes(question));
     expect(await sweepQuestions(page, './?embed', others, EMBED_SIZES)).toEqual([]);
@@ -129,14 +152,29 @@ interface LinkedQuestion {
 const questionsOf = ({ title, steps }: Lesson, linkOf: (index: number) => string): readonly LinkedQuestion[] =>
   steps.flatMap(({ question }, i) => (question ? { link: linkOf(i), title, step: i + 1 } : []));
 
+const hasFailedBefore = ({ link }: LinkedQuestion): boolean =>
+  FORMERLY_FAILING_STEPS.some((step) => link === `lesson/${step}`);
+
+async function lessonQuestions(): Promise<readonly LinkedQuestion[]> {
+  const { LESSONS, sweptLessons } = await importContent();
+  const swept = sweptLessons({ offset: 3 });
+  return LESSONS.flatMap((lesson) =>
+    questionsOf(lesson, (i) => `lesson/${lesson.id}/${lesson.steps[i]!.id}`).filter(
+      (question) => swept.includes(lesson) || hasFailedBefore(question),
+    ),
+  );
+}
+
 async function storyQuestions(): Promise<readonly LinkedQuestion[]> {
-  const { SCENARIO_LIBRARY } = await importContent<{ SCENARIO_LIBRARY: readonly LibraryScenario[] }>('scenarios');
-  const questions = SCENARIO_LIBRARY.flatMap(({ name, text }) => {
-    const scenario = parseValidScenario(text);
-    const story = lessonFromScenario(scenario, text, runScenarioWithHistory(scenario).result)!;
-    return questionsOf(story, (i) => `${name}?slide=${i + 1}`);
-  });
-  expect(questions.length).toBeGreaterThan(50);
+  const { sweptScenarios } = await importContent();
+  const questions = sweptScenarios({ offset: 4, formerFailures: FORMERLY_FAILING_STORIES }).flatMap(
+    ({ name, text }) => {
+      const scenario = parseValidScenario(text);
+      const story = lessonFromScenario(scenario, text, runScenarioWithHistory(scenario).result)!;
+      return questionsOf(story, (i) => `${name}?slide=${i + 1}`);
+    },
+  );
+  expect(questions.length).toBeGreaterThan(IS_FULL_RUN ? 50 : 10);
   return questions;
 }
 

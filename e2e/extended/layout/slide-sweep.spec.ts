@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Page } from 'playwright/test';
 import { SYLLABUS_TOPICS } from '#content/lessons/topics.ts';
+import type { Lesson } from '#content/lessons/types.ts';
+import { IS_FULL_RUN } from '#dev/testing/cases.ts';
+import { importContent } from '../../support/content.ts';
 import { createTestWithSharedPage, expect } from '../../support/test.ts';
 import { findTextProblems } from '../../support/text-layout.ts';
 
@@ -10,22 +11,13 @@ const MIN_FONT_SIZE = 22;
 const test = createTestWithSharedPage();
 test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } });
 
-/** Reads the lessons' ids and slides from their sources, because only Vite can import the scenarios that they contain. */
-function lessonsOf(topic: string) {
-  const folder = join(import.meta.dirname, '../../../src/content/lessons/syllabus', topic);
-  return readdirSync(folder).flatMap((file) => {
-    const source = readFileSync(join(folder, file), 'utf8');
-    const id = /^ {2}id: '(.+)',$/m.exec(source)?.[1];
-    const slides = source
-      .split(/^ {6}id: '/m)
-      .slice(1)
-      .flatMap((step) => {
-        const kinds = /^ {6}question: /m.test(step) ? ['question', 'answer'] : ['statement'];
-        return kinds.map((kind) => `${step.slice(0, step.indexOf("'"))}/${kind}`);
-      });
-    return id === undefined ? [] : [{ id, slides }];
-  });
-}
+/** The pictures of this lesson have been too small. */
+const FORMER_FAILURES = ['a-majority'];
+
+const slideIdsOf = ({ steps }: Lesson): readonly string[] =>
+  steps.flatMap(({ id, question }) =>
+    (question ? ['question', 'answer'] : ['statement']).map((kind) => `${id}/${kind}`),
+  );
 
 /** Checks in every frame, whereas a locator would pause for up to half a second between its attempts. */
 const waitForSlide = (page: Page, slide: string): Promise<unknown> =>
@@ -38,10 +30,13 @@ for (const { id: topic } of SYLLABUS_TOPICS)
     page,
   }) => {
     test.slow();
-    const lessons = lessonsOf(topic);
-    expect(lessons.flatMap(({ slides }) => slides).length).toBeGreaterThan(10);
+    const { sweptLessons } = await importContent();
+    const lessons = sweptLessons({ formerFailures: FORMER_FAILURES }).filter((lesson) => lesson.topic === topic);
+    if (IS_FULL_RUN) expect(lessons.flatMap(slideIdsOf).length).toBeGreaterThan(10);
+    test.skip(lessons.length === 0, 'The sample has no lesson on this topic.');
     const problems: string[] = [];
-    for (const { id, slides } of lessons) {
+    for (const lesson of lessons) {
+      const [id, slides] = [lesson.id, slideIdsOf(lesson)];
       const previousTitle = await page.title();
       // The sweep goes backward, because going forward plays an animation before each slide.
       await page.goto(`./#lesson/${id}/${slides.at(-1)!.split('/')[0]}`);

@@ -6,6 +6,7 @@ import { PAGE_PATHS } from '#formats/link/page-paths.ts';
 import { RULE_ID } from '#formats/prose.ts';
 import { findUntranslatableText } from '#ui/testing/untranslatable-text.ts';
 import { ClusterPage } from '../../support/cluster.ts';
+import { importContent } from '../../support/content.ts';
 import { StepsPage } from '../../support/steps.ts';
 import { createTestWithSharedPage, expect, test } from '../../support/test.ts';
 import { findTextProblems } from '../../support/text-layout.ts';
@@ -166,8 +167,11 @@ for (const folder of new Set(scenarios.map((scenario) => scenario.folder)))
     `no scenario in ${folder} starts or ends with clipped, overlapping, covered or tiny text`,
     async ({ page }) => {
       test.slow();
+      const sweptNames = (await importContent()).sweptScenarios().map(({ name }) => name);
+      const swept = scenarios.filter((scenario) => scenario.folder === folder && sweptNames.includes(scenario.name));
+      test.skip(swept.length === 0, 'The sample has no scenario in this folder.');
       const problems: string[] = [];
-      for (const { name, title } of scenarios.filter((scenario) => scenario.folder === folder)) {
+      for (const { name, title } of swept) {
         await page.goto(`./#${name}`);
         await expect(page.getByRole('heading', { level: 2, name: title.replaceAll('_', '') })).toBeAttached();
         await expect(page.getByRole('group', { name: 'Picture', exact: true })).toHaveAttribute('aria-busy', 'false');

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright/test';
-import { FIRST_SEED, scaledCaseCount } from '#dev/testing/cases.ts';
+import { FIRST_SEED, IS_FULL_RUN, scaledCaseCount } from '#dev/testing/cases.ts';
 import { POSITION_KEY } from '#ui/store/presentation/saved-position.ts';
 import { RandomWalk } from '../../support/random-walk/walk.ts';
 import { test } from '../../support/test.ts';
 
-const ACTIONS_PER_WALK = 50;
+const ACTIONS_PER_WALK = IS_FULL_RUN ? 50 : 10;
 
 const STORY = '#steps/servers:+A+B+C/elect+A/write/replicate+to+B/crash+A';
 const PLAN = {

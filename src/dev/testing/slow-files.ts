@@ -11,6 +11,10 @@ export const filesWithSlowTests = (ending: string): string[] =>
 export const filesWithOnlySlowTests = (ending: string): string[] =>
   findTestFiles(ending, (text) => /@module-tag slow\b/.test(text));
 
+/** The test files with this ending whose cases depend on `RAFTARIUM_SEED`. */
+export const filesWithSeededTests = (ending: string): string[] =>
+  findTestFiles(ending, (text) => /\b(FIRST_SEED|seedsFor)\b/.test(text));
+
 function findTestFiles(ending: string, hasWantedTests: (text: string) => boolean): string[] {
   return readdirSync(join(repositoryRoot, 'src'), { recursive: true, encoding: 'utf8' })
     .map((path) => `src/${path.replaceAll('\\', '/')}`)

@@ -3,7 +3,7 @@
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
-import { scaledCaseCount } from '#dev/testing/cases.ts';
+import { seedsFor } from '#dev/testing/cases.ts';
 import { shownHistory } from '#history/branches/branch.ts';
 import { worldAt } from '#history/index.ts';
 import { listActions } from '#history/steps/actions.ts';
@@ -254,5 +254,5 @@ test.each(seeds(1, 18))('the sentences of random steps are true, complete and in
 });
 
 test('so are those of many more runs', { tags: ['slow'], timeout: 300_000 }, () => {
-  expect(seeds(100, scaledCaseCount(400)).flatMap(faultsInRun)).toEqual([]);
+  expect(seedsFor(400, 99).flatMap(faultsInRun)).toEqual([]);
 });

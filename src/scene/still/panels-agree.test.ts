@@ -1,10 +1,10 @@
 /** A story's panel and the scene of the same moment choose different things, but never disagree. */
 import { expect, test } from 'vitest';
-import { FIRST_SEED, scaledCaseCount } from '#dev/testing/cases.ts';
+import { seedsFor } from '#dev/testing/cases.ts';
 import { isLossNote } from '#figures/drawing/still/losses.ts';
 import type { Still, StillRow } from '#figures/still/types.ts';
 import type { StorySource } from '#figures/story/tell.ts';
-import { randomSource, seedsFrom } from '#figures/testing/random-sources.ts';
+import { randomSource } from '#figures/testing/random-sources.ts';
 import { scenarioSourceOf, storyOf } from '#figures/testing/stories.ts';
 import { momentAfter, seek } from '#history/record/navigation.ts';
 import { buildScene } from '../builder.ts';
@@ -71,5 +71,5 @@ test('an entry that is appended and overwritten between two pictures is lost', (
 });
 
 test('the panels and the scenes of random stories agree', { tags: ['slow'] }, () => {
-  for (const seed of seedsFrom(FIRST_SEED, scaledCaseCount(120))) expectAgreement(randomSource(seed));
+  for (const seed of seedsFor(120)) expectAgreement(randomSource(seed));
 });

@@ -1,14 +1,14 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
 import { DISABLED_CLIENT_RULES } from '#raft/disabled-rules/clients.ts';
-import { scaledCaseCount } from '#dev/testing/cases.ts';
+import { FIRST_SEED, scaledCaseCount } from '#dev/testing/cases.ts';
 import { isStale } from '../clients/stale-reads.ts';
 import { advanceTo, createWorld, toArray } from '../index.ts';
 import { simulateClientRun, type ClientRunOptions, SAFE_READ_MODES } from './client-runs.ts';
 
 const SEEDS_PER_TEST = 50;
 
-test.each(Array.from({ length: scaledCaseCount(2) }, (_, i) => 1 + i * SEEDS_PER_TEST))(
+test.each(Array.from({ length: scaledCaseCount(2) }, (_, i) => FIRST_SEED + i * SEEDS_PER_TEST))(
   'with safe read modes and retries, every history is linearizable and reads get responses (seeds from %i)',
   (firstSeed) => {
     const observedValues = new Set<string | null>();

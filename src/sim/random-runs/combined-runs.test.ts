@@ -2,7 +2,7 @@
 /** A combined run is a random run that mixes faults, clients, starting logs, option changes and membership changes. */
 import { describe, expect, test, vi } from 'vitest';
 import { CATCH_UP_RULES } from '#raft/membership/catch-up.ts';
-import { scaledCaseCount } from '#dev/testing/cases.ts';
+import { FIRST_SEED, scaledCaseCount } from '#dev/testing/cases.ts';
 import { MEMBERSHIP_HANDLERS } from '../command-handlers/membership.ts';
 import { type CombinedRunResult, simulateCombinedRun } from './combined-runs.ts';
 import { createWorld, newestLeader, processNextEvent } from '../index.ts';
@@ -11,7 +11,7 @@ import { judgeServers } from '../starting-logs/validity.ts';
 const SEEDS_PER_TEST = 20;
 const seedsFrom = (firstSeed: number) => Array.from({ length: SEEDS_PER_TEST }, (_, i) => firstSeed + i);
 
-test.each(Array.from({ length: scaledCaseCount(1) }, (_, i) => 1 + i * SEEDS_PER_TEST))(
+test.each(Array.from({ length: scaledCaseCount(1) }, (_, i) => FIRST_SEED + i * SEEDS_PER_TEST))(
   'combined runs are safe, linearizable and live: seeds from %i',
   (firstSeed) => {
     for (const seed of seedsFrom(firstSeed)) {

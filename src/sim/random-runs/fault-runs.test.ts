@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { isJoint } from '#raft/core/configuration.ts';
 import { DISABLED_RULE_IDS, type DisabledRuleId } from '#raft/disabled-rules/index.ts';
 import { DISABLED_CLIENT_RULES } from '#raft/disabled-rules/clients.ts';
-import { scaledCaseCount } from '#dev/testing/cases.ts';
+import { FIRST_SEED, scaledCaseCount } from '#dev/testing/cases.ts';
 import { toArray, type World } from '../index.ts';
 import { simulateFaultRun } from './fault-runs.ts';
 
@@ -11,7 +11,7 @@ import { simulateFaultRun } from './fault-runs.ts';
 const SEEDS_PER_TEST = 100;
 
 describe('random faults cause no violation, and after healing a stable leader commits a write', () => {
-  const firstSeeds = Array.from({ length: scaledCaseCount(3) }, (_, i) => 1 + i * SEEDS_PER_TEST);
+  const firstSeeds = Array.from({ length: scaledCaseCount(3) }, (_, i) => FIRST_SEED + i * SEEDS_PER_TEST);
   test.each(firstSeeds)('seeds from %i', (firstSeed) => {
     for (let seed = firstSeed; seed < firstSeed + SEEDS_PER_TEST; seed++) {
       const { violations, livenessFailure } = simulateFaultRun(seed);
@@ -60,7 +60,7 @@ const RARELY_CAUGHT_RULES: readonly DisabledRuleId[] = [
  * The first seed to try, for rules that take long to catch from seed 1. If that seed no longer causes a failure, the
  * search continues with the next seeds.
  */
-const FIRST_SEED: Partial<Record<DisabledRuleId, number>> = {
+const FIRST_FAILING_SEED: Partial<Record<DisabledRuleId, number>> = {
   forgetsVote: 394,
   ignoresTermOfReplies: 19,
   countsLateVotes: 76,
@@ -77,7 +77,7 @@ const FIRST_SEED: Partial<Record<DisabledRuleId, number>> = {
 };
 
 function isCaught(disabledRule: DisabledRuleId): boolean {
-  const firstSeed = FIRST_SEED[disabledRule] ?? 1;
+  const firstSeed = FIRST_FAILING_SEED[disabledRule] ?? 1;
   for (let seed = firstSeed; seed < firstSeed + 2000; seed++) {
     const { violations, livenessFailure } = simulateFaultRun(seed, { extraDisabledRules: [disabledRule] });
     if (violations.length > 0) return true;

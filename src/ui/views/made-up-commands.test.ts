@@ -2,7 +2,7 @@
 import { range } from 'd3';
 import { describe, expect, test } from 'vitest';
 import { describeTask } from '#content/homework/task.ts';
-import { scaledCaseCount } from '#dev/testing/cases.ts';
+import { seedsFor } from '#dev/testing/cases.ts';
 import { rowText } from '#figures/output/alternative-text.ts';
 import { filmOfLines, scenarioSourceOf, storyOf } from '#figures/testing/stories.ts';
 import { tell } from '#figures/testing/told-slides.ts';
@@ -75,7 +75,7 @@ function checkRandomRun(seed: number): void {
 test('nothing shows a made-up command or its value in a few random runs', () => range(2).forEach(checkRandomRun));
 
 test('nothing shows a made-up command or its value in many random runs', { tags: ['slow'] }, () =>
-  range(2, 2 + scaledCaseCount(30)).forEach(checkRandomRun),
+  seedsFor(30, 1).forEach(checkRandomRun),
 );
 
 describe('with two entries that conflict at index 2', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { FIRST_SEED, scaledCaseCount } from '#dev/testing/cases.ts';
+import { FIRST_SEED, HAS_ALL_DEFAULT_SEEDS, sampledCaseCount, scaledCaseCount } from '#dev/testing/cases.ts';
 import { GENERATED_ACTIONS, type Mode, playEveryAction } from '#history/testing/every-action.ts';
 import { COMMANDS } from '#sim/commands/index.ts';
 import { canBeStep, STEP_DEFINITIONS } from '#sim/steps/definitions.ts';
@@ -46,8 +46,9 @@ describe.each(['live', 'steps'] as const)(
       'in runs with every action that the page offers',
       { tags: ['slow'], timeout: scaledCaseCount(300_000) },
       () => {
-        const { findings, seen, unplayed } = check(mode, FIRST_SEED + 8, scaledCaseCount(125));
+        const { findings, seen, unplayed } = check(mode, FIRST_SEED + 8, sampledCaseCount(125));
         expect(findings).toEqual([]);
+        if (!HAS_ALL_DEFAULT_SEEDS) return;
         expect(unplayed).toEqual([]);
         expect(seen).toEqual(
           expect.arrayContaining([

@@ -1,5 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
+import { sweptSearches } from '#dev/testing/release/swept-content.ts';
 import { getRuleNecessity, type ModelCheckBounds, type ModelCheckQuery } from '#model-checker/index.ts';
 import { buildRun } from '#model-checker/problems.ts';
 import { DISABLED_RULE_IDS } from '#raft/disabled-rules/index.ts';
@@ -25,20 +26,23 @@ const NECESSITIES = DISABLED_RULE_IDS.flatMap((rule) => {
   return necessity.kind === 'search' ? { rule, ...necessity.problem } : [];
 });
 
-test.each(NECESSITIES)('the default search of a new cluster answers yes with $rule', async ({ rule, run, query }) => {
-  const { servers, checkQuorum } = run.options;
-  const start: ModelCheckStart =
-    servers === 3 && !checkQuorum
-      ? { kind: 'smallCluster' }
-      : {
-          kind: 'moment',
-          run: buildRun({ servers, ...(checkQuorum && { checkQuorum }) }),
-          moment: { events: 0, now: 0 },
-          serverNames: undefined,
-        };
-  const { kind } = await search({ ...start, disabledRule: rule }, query.kind === 'staleRead' ? query : ANY_PROPERTY);
-  expect(kind).toBe('found');
-});
+test.each(sweptSearches(NECESSITIES, 2))(
+  'the default search of a new cluster answers yes with $rule',
+  async ({ rule, run, query }) => {
+    const { servers, checkQuorum } = run.options;
+    const start: ModelCheckStart =
+      servers === 3 && !checkQuorum
+        ? { kind: 'smallCluster' }
+        : {
+            kind: 'moment',
+            run: buildRun({ servers, ...(checkQuorum && { checkQuorum }) }),
+            moment: { events: 0, now: 0 },
+            serverNames: undefined,
+          };
+    const { kind } = await search({ ...start, disabledRule: rule }, query.kind === 'staleRead' ? query : ANY_PROPERTY);
+    expect(kind).toBe('found');
+  },
+);
 
 test.each([
   ['countsLateVotes', { kind: 'committedEntryLost' }],

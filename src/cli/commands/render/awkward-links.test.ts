@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaledCaseCount } from '#dev/testing/cases.ts';
+import { sampledCaseCount } from '#dev/testing/cases.ts';
 import { readEmbeddedStory } from '#figures/output/embedded-story.ts';
 import type { Focus } from '#formats/focus.ts';
 import { readLink, type SharedRun, writeRunLink } from '#formats/link/index.ts';
@@ -226,7 +226,7 @@ describe('Share', () => {
         expect(slideTextsOf(recipient)).toEqual(expect.arrayContaining(notes));
         expect(state().branches).toHaveLength(2);
       }),
-      { seed: 1, numRuns: scaledCaseCount(40), endOnFailure: true },
+      { seed: 1, numRuns: sampledCaseCount(40), endOnFailure: true },
     ));
 
   test.each([

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { SCENARIO_LIBRARY } from '#content/scenarios/index.ts';
+import { sweptScenarios } from '#dev/testing/release/swept-content.ts';
 import { writeScenario } from '#formats/scenario/file/writer.ts';
 import { readScenario } from '#formats/scenario/index.ts';
 import { exported } from '#ui/store/testing/exported.ts';
@@ -60,7 +60,7 @@ const STORIES: readonly NamedStory[] = [
   ...manualStories,
   ...filesIn('src/formats/scenario/notation/testing/examples', '.raft'),
   ...filesIn('src/content/real-bugs/stories', '.raft'),
-  ...SCENARIO_LIBRARY.map(({ name, text }): NamedStory => [name, copyOf(text)]),
+  ...sweptScenarios({ offset: 3 }).map(({ name, text }): NamedStory => [name, copyOf(text)]),
 ];
 
 /** An untitled story gets a title when it is exported. */

@@ -1,4 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
+import { sweptSearches } from '#dev/testing/release/swept-content.ts';
 import { getRuleNecessity } from '#model-checker/index.ts';
 import { DISABLED_RULE_IDS } from '#raft/disabled-rules/index.ts';
 import { callCli, createTempFolder } from '../../testing/session.ts';
@@ -21,7 +22,7 @@ test('offers a counterexample that the bounds exclude, with a link to its violat
   expect((await search(/http\S+/.exec(out)![0], '--can', SAFETY)).out).toContain('This is already true');
 });
 
-test.each(DISABLED_RULE_IDS.filter((rule) => getRuleNecessity(rule).kind === 'search'))(
+test.each(sweptSearches(DISABLED_RULE_IDS.filter((rule) => getRuleNecessity(rule).kind === 'search')))(
   'the default search of a new cluster answers yes with %s',
   { tags: ['slow'] },
   async (rule) => {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { FIRST_SEED, sampledCaseCount } from '#dev/testing/cases.ts';
 import { createRandomSource, pickRandom } from '#sim/random-runs/random-source.ts';
 import { writeScenario } from '../file/writer.ts';
 import { readScenario } from './read.ts';
@@ -309,13 +310,14 @@ test('an unfinished story is read up to its first rejected line', () => {
 });
 
 test('a mutated story is rejected at one of its lines, or prints as the same story', { tags: ['slow'] }, () => {
-  const random = createRandomSource(1);
+  const random = createRandomSource(FIRST_SEED);
   const words = [
     ...Object.values(EXAMPLE_STORIES).join(' ').split(/\s+/),
     ...'" \' { } | -> = : # \\ \0 __proto__ constructor 9999999999 ``` do'.split(' '),
   ];
   let readCount = 0;
-  for (let i = 0; i < 3000; i++) {
+  const count = sampledCaseCount(3000);
+  for (let i = 0; i < count; i++) {
     const pieces = pickRandom(Object.values(EXAMPLE_STORIES), random).split(/(?=\s)/);
     for (let edits = 1 + random(1); edits > 0; edits--)
       pieces.splice(
@@ -335,7 +337,7 @@ test('a mutated story is rejected at one of its lines, or prints as the same sto
         expect(problem, text).not.toMatch(/undefined|NaN|\[object/);
       }
   }
-  expect(readCount).toBeGreaterThan(500);
+  expect(readCount).toBeGreaterThan(count / 6);
 });
 
 test.each([

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, test, vi } from 'vitest';
-import { FIRST_SEED, scaledCaseCount } from '#dev/testing/cases.ts';
+import { FIRST_SEED, sampledCaseCount } from '#dev/testing/cases.ts';
 import { SyncCompressionStream, SyncDecompressionStream } from '#ui/testing/compression-streams.ts';
 import { walkTwoTabs } from '../testing/two-tab-walk.ts';
 
@@ -12,7 +12,7 @@ beforeEach(() => {
 });
 afterEach(() => void vi.unstubAllGlobals());
 
-for (let i = 0; i < scaledCaseCount(50); i++)
+for (let i = 0; i < sampledCaseCount(50); i++)
   test(
     `two tabs store or report every edit, and change no document otherwise (seed ${FIRST_SEED + i})`,
     { tags: i < QUICK_WALK_COUNT ? [] : ['slow'] },

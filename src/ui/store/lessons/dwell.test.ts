@@ -1,7 +1,8 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest';
-import { type Lesson, LESSONS } from '#content/lessons/index.ts';
+import { type Lesson } from '#content/lessons/index.ts';
 import { correctAnswerTo } from '#content/lessons/testing/answers.ts';
+import { sweptLessons } from '#dev/testing/release/swept-content.ts';
 import type { RpcReplyMessage } from '#workers/rpc/types.ts';
 import type { SimulationReply } from '#workers/simulation/protocol.ts';
 import { importsSettled } from '#ui/testing/module-registry.ts';
@@ -95,7 +96,7 @@ function dwellTimesOf({ shownEvents, to, lastEventRevealsAnswer }: Segment): rea
 
 describe.each([false, true])('reduced motion: %s', (reducedMotion) => {
   // With reduced motion all lessons are paced alike, so a sample is enough.
-  const lessons = LESSONS.filter((_, i) => !reducedMotion || i % 4 === 0);
+  const lessons = sweptLessons({ offset: 4 }).filter((_, i) => !reducedMotion || i % 4 === 0);
   test.each(lessons.map((lesson) => [lesson.id, lesson] as const))(
     '%s shows each important event long enough',
     async (_, lesson) => {

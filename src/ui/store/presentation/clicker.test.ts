@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { remedyOf } from '#board/feedback/remedy.ts';
 import { type Lesson, LESSONS } from '#content/lessons/index.ts';
 import { slidesOf } from '#content/lessons/slides.ts';
+import { sweptLessons } from '#dev/testing/release/swept-content.ts';
 import { pollsOf } from '../poll/instructor/polls.ts';
 import { selectQuestion } from '../poll/instructor/state.ts';
 import { countVotesByRound } from '../poll/instructor/rounds.ts';
@@ -48,9 +49,9 @@ test('Next and Previous visit each slide once, and Next skips an animation', asy
   await expectEveryPressToWork(await presentTestLesson(), TEST_LESSON);
 });
 
-test('the clicker visits each slide of every lesson', { tags: ['slow'] }, async () => {
+test('the clicker visits each slide of the lessons', { tags: ['slow'] }, async () => {
   const testStore = await presentTestLesson();
-  for (const lesson of LESSONS) {
+  for (const lesson of sweptLessons({ offset: 3 })) {
     await testStore.actions.openLesson(lesson.id, { stepId: lesson.steps[0]!.id });
     await expectEveryPressToWork(testStore, lesson);
   }

@@ -1,5 +1,6 @@
 /** @module-tag slow */
 import { beforeAll, expect, test } from 'vitest';
+import { sampleOf } from '#dev/testing/cases.ts';
 import type { CommandCall } from '#sim/index.ts';
 import { createOpeningRun } from '#sim/opening.ts';
 import { exported } from '../testing/exported.ts';
@@ -27,13 +28,13 @@ async function open(hash: string): Promise<TestStore> {
 }
 
 // S3 and S5 are on the same side of the partition, so their link can always be cut.
-test.each<[string, CommandCall, string]>([
-  ['a crash', ['crash', { server: 1 }], 'Undo crash S1'],
-  ['a write', ['write', { op: 'set', key: 'y', value: '9' }], 'Undo write'],
-  ['a cut', ['cut', { a: 3, b: 5 }], 'Undo “Cut the link between S3 and S5”'],
-])('the user can take over with %s at every second of the opening', async (_, call, undoLabel) => {
+test.each<[string, CommandCall, string, number]>([
+  ['a crash', ['crash', { server: 1 }], 'Undo crash S1', 0],
+  ['a write', ['write', { op: 'set', key: 'y', value: '9' }], 'Undo write', 2],
+  ['a cut', ['cut', { a: 3, b: 5 }], 'Undo “Cut the link between S3 and S5”', 4],
+])('the user can take over with %s at every second of the opening', async (_, call, undoLabel, offset) => {
   expect(times.length).toBeGreaterThan(40);
-  for (const time of times) {
+  for (const time of sampleOf(times, { offset })) {
     const { state, actions, environment, session } = await startFirstVisit();
     actions.seek(time);
     await environment.nextFrame();

@@ -3,7 +3,7 @@
  * @module-tag slow
  */
 import { describe, expect, test } from 'vitest';
-import { FIRST_SEED, seedsFor } from '#dev/testing/cases.ts';
+import { HAS_ALL_DEFAULT_SEEDS, seedsFor } from '#dev/testing/cases.ts';
 import { createBranches, currentMoment, type History, type Moment, shownHistory } from '#history/index.ts';
 import { playRandomSteps } from '#history/testing/random-steps.ts';
 import { listStepRows } from '#history/steps/rows.ts';
@@ -177,7 +177,7 @@ describe('the heading', () => {
     }
   });
 
-  test.runIf(FIRST_SEED === 1)('made every claim that the oracle knows in those runs', () => {
+  test.runIf(HAS_ALL_DEFAULT_SEEDS)('made every claim that the oracle knows in those runs', () => {
     const patterns = [...CLAIM_PATTERNS, ...DATA_CLAIM_PATTERNS, /^Split vote between .* is down/, /^Split vote among/];
     expect(patterns.filter((pattern) => !seenTexts.some((text) => pattern.test(text)))).toEqual([]);
   });

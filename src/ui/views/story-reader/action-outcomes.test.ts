@@ -1,7 +1,7 @@
 /** Checks on seeded runs of any kind of action that a link tells what each one led to. `RAFTARIUM_SEED` is the first seed. */
 import { range } from 'd3';
 import { expect, test } from 'vitest';
-import { FIRST_SEED, scaledCaseCount } from '#dev/testing/cases.ts';
+import { FIRST_SEED, HAS_ALL_DEFAULT_SEEDS, scaledCaseCount, seedsFor } from '#dev/testing/cases.ts';
 import type { TurningSlide } from '#figures/story/slides/turning-slides.ts';
 import { tell } from '#figures/testing/told-slides.ts';
 import { type History, worldAt } from '#history/index.ts';
@@ -70,13 +70,13 @@ function faultsOf(history: History, seen = new Set<string>()): readonly string[]
   return faults.length === 0 ? [] : [...faults, ...transcriptOf(createBranches(history)), ...texts];
 }
 
-function checkSeeds(first: number, count: number, mode: Mode, seen?: Set<string>): void {
-  for (const seed of range(first, first + scaledCaseCount(count)))
+function checkSeeds(seeds: readonly number[], mode: Mode, seen?: Set<string>): void {
+  for (const seed of seeds)
     expect.soft(faultsOf(shortRun(seed, mode), seen).join('\n'), `${mode}, seed ${seed}`).toBe('');
 }
 
 test.each(MODES)('a few short runs have each action’s outcome on a slide: %s', (mode) =>
-  checkSeeds(FIRST_SEED, 15, mode),
+  checkSeeds(range(FIRST_SEED, FIRST_SEED + scaledCaseCount(15)), mode),
 );
 
 test.each([
@@ -119,19 +119,18 @@ test('a configuration that no server has applied is not counted for a missing ma
 
 test('many short runs have each action’s outcome on a slide, for every kind of action', { tags: ['slow'] }, () => {
   const seen = new Set<string>();
-  for (const mode of MODES) checkSeeds(FIRST_SEED + 15, 600, mode, seen);
+  for (const mode of MODES) checkSeeds(seedsFor(600, 15), mode, seen);
   const later = ['arrival after delay', 'arrival after duplicate', 'abortsTransfer'];
   // Time that passes is no action of its own.
   const kinds = [...GENERATED_ACTIONS, ...later].filter((name) => name !== 'run' && name !== 'setClock');
-  // Other seeds may miss one of the rarest kinds.
-  if (FIRST_SEED === 1) expect(kinds.filter((kind) => !seen.has(kind))).toEqual([]);
+  if (HAS_ALL_DEFAULT_SEEDS) expect(kinds.filter((kind) => !seen.has(kind))).toEqual([]);
 });
 
 test.each(MODES)(
   'a long run says nothing false, and keeps its limit of slides, plus its start and its end: %s',
   { tags: ['slow'] },
   (mode) => {
-    for (const seed of range(FIRST_SEED, FIRST_SEED + scaledCaseCount(20))) {
+    for (const seed of seedsFor(20)) {
       const { history } = playEveryAction(seed, mode, 80);
       const { title, slides } = tell(history);
       expect.soft(falsehoodsOf(history, title, slides).join('\n'), `${mode}, seed ${seed}`).toBe('');

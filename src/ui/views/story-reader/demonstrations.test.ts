@@ -1,7 +1,6 @@
 /** Judges the slides of the demonstrations that teachers give. */
-import { range } from 'd3';
 import { describe, expect, test } from 'vitest';
-import { scaledCaseCount } from '#dev/testing/cases.ts';
+import { FIRST_SEED, sampleOf, seedsFor } from '#dev/testing/cases.ts';
 import { tellContinuation } from '#figures/story/slides/continuation-slide.ts';
 import { tellTurningPoints } from '#figures/story/slides/turning-slides.ts';
 import { textOf } from '#figures/testing/told-slides.ts';
@@ -54,12 +53,14 @@ test('a sample of the demonstrations has no false cause or count', () =>
 
 describe.each(DEMONSTRATIONS)('$name has no false cause or count', { tags: ['slow'] }, (demonstration) => {
   test.each([false, true])('with PreVote %s', (preVote) => {
-    for (const seed of range(1, scaledCaseCount(16) + 1)) check(demonstration, playInLive, seed, { preVote });
-    for (const seed of range(1, scaledCaseCount(3) + 1)) check(demonstration, playInSteps, seed, { preVote });
+    for (const seed of seedsFor(16)) check(demonstration, playInLive, seed, { preVote });
+    for (const seed of seedsFor(3)) check(demonstration, playInSteps, seed, { preVote });
   });
 
   test('with each other option, and with each rule off', () =>
-    OTHER_VARIANTS.forEach((changes, i) => {
-      for (const play of [playInLive, playInSteps]) check(demonstration, play, i + 1, changes);
+    // Each variant is in the sample of several demonstrations.
+    sampleOf(OTHER_VARIANTS, { offset: DEMONSTRATIONS.indexOf(demonstration) }).forEach((changes) => {
+      const seed = FIRST_SEED + OTHER_VARIANTS.indexOf(changes);
+      for (const play of [playInLive, playInSteps]) check(demonstration, play, seed, changes);
     }));
 });

@@ -1,7 +1,7 @@
 /** Checks on seeded changes of leader what the slides and the panels say beyond their turning points. */
 import { range } from 'd3';
 import { expect, test } from 'vitest';
-import { FIRST_SEED, scaledCaseCount } from '#dev/testing/cases.ts';
+import { FIRST_SEED, HAS_ALL_DEFAULT_SEEDS, scaledCaseCount, seedsFor } from '#dev/testing/cases.ts';
 import { tell, tellStory } from '#figures/testing/told-slides.ts';
 import { type History, shownHistory, worldAt } from '#history/index.ts';
 import { afterEvents, type Moment } from '#history/record/moment.ts';
@@ -78,20 +78,20 @@ function faultsOf(history: History, seen: Set<RegExp>): readonly string[] {
   ];
 }
 
-function checkSeeds(first: number, count: number): Set<RegExp> {
+function checkSeeds(seeds: readonly number[]): Set<RegExp> {
   const seen = new Set<RegExp>();
-  for (const seed of range(first, first + scaledCaseCount(count)))
-    expect.soft(faultsOf(changesOfLeader(seed), seen), `seed ${seed}`).toEqual([]);
+  for (const seed of seeds) expect.soft(faultsOf(changesOfLeader(seed), seen), `seed ${seed}`).toEqual([]);
   return seen;
 }
 
-test('a few changes of leader are told truly', () => void checkSeeds(FIRST_SEED, 20));
+test('a few changes of leader are told truly', () =>
+  void checkSeeds(range(FIRST_SEED, FIRST_SEED + scaledCaseCount(20))));
 
 test('many changes of leader are told truly, with every such sentence', { tags: ['slow'] }, () => {
-  const seen = checkSeeds(FIRST_SEED + 20, 400);
+  const seen = checkSeeds(seedsFor(400, 20));
   // Random steps rarely leave a follower with extra entries just after those that its leader has matched.
   const longerLog =
     'servers: 3; options: no noop; elect S1; write; replicate; isolate S1; write at S1; elect S2; heal; heartbeat S2; heartbeat S2';
   expect(faultsOf(tellStory(...longerLog.split('; ')).history, seen)).toEqual([]);
-  expect(PATTERNS.filter((pattern) => !seen.has(pattern))).toEqual([]);
+  if (HAS_ALL_DEFAULT_SEEDS) expect(PATTERNS.filter((pattern) => !seen.has(pattern))).toEqual([]);
 });

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { drawCoverPicture } from '#figures/drawing/cover-picture.ts';
-import { seedsFor } from '#dev/testing/cases.ts';
+import { sampledCaseCount, seedsFor } from '#dev/testing/cases.ts';
 import { tellTurningPoints } from '#figures/story/slides/turning-slides.ts';
 import { factsOf } from '#figures/testing/run-facts.ts';
 import { falseStatementsIn } from '#figures/testing/still-falsehoods.ts';
@@ -71,7 +71,7 @@ test.each([
 ])('a cover says and shows nothing false: %s', (_, count, play) => {
   const seen = new Set<string>();
   expect(seedsFor(count).flatMap((seed) => faultsOf(play(seed), seen).map((fault) => `${seed}: ${fault}`))).toEqual([]);
-  expect(seen.size).toBeGreaterThan(count);
+  expect(seen.size).toBeGreaterThan(Math.min(count, sampledCaseCount(count)));
 });
 
 test.each([

@@ -3,7 +3,7 @@
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
-import { FIRST_SEED, seedsFor } from '#dev/testing/cases.ts';
+import { HAS_ALL_DEFAULT_SEEDS, IS_FULL_RUN, seedsFor } from '#dev/testing/cases.ts';
 import { tellContinuation } from '#figures/story/slides/continuation-slide.ts';
 import { tellTurningPoints, type TurningSlide } from '#figures/story/slides/turning-slides.ts';
 import FIGURE_8 from '#content/scenarios/commit/figure-8-with-rule.json?raw';
@@ -222,6 +222,7 @@ test('“If the run continues” is what happens if the recording goes on', () =
       .soft(falseContinuationSentences(history, recorded, slide, events, seenSentences), `seed ${seed}`)
       .toEqual([]);
   }
+  if (!IS_FULL_RUN) return;
   expect([...headlines]).toEqual(
     expect.arrayContaining([
       'SN wins the election',
@@ -292,7 +293,7 @@ test('a branch has the turning points of its own run, also if they were found wh
   }
 });
 
-test.runIf(FIRST_SEED === 1)(
+test.runIf(HAS_ALL_DEFAULT_SEEDS)(
   'those runs made every claim that the oracle knows, and had each thing that slides must name',
   () => {
     expect(SLIDE_PATTERNS.filter((pattern) => ![...seenSentences].some((sentence) => pattern.test(sentence)))).toEqual(

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { sampledCaseCount } from '#dev/testing/cases.ts';
 import { createBranches, shownHistory } from '#history/branches/branch.ts';
 import { seek } from '#history/record/navigation.ts';
 import { deleteStep } from '#history/steps/edit.ts';
@@ -96,7 +97,7 @@ test.each(Object.entries(EXAMPLE_STORIES))(
   'after random edits, %s plays to the state of its run',
   { tags: ['slow'] },
   (name, example) => {
-    for (let seed = 0; seed < 12; seed++) {
+    for (let seed = 0; seed < sampledCaseCount(12); seed++) {
       const random = createRandomSource(seed);
       const { serverNames } = scenarioOf(example);
       const branches = createBranches(runScenarioWithHistory(scenarioOf(example)).history);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { scaledCaseCount } from '#dev/testing/cases.ts';
+import { HAS_ALL_DEFAULT_SEEDS, seedsFor } from '#dev/testing/cases.ts';
 import { pageViewOf } from '#frame/page-view.ts';
 import { configurationOf } from '#raft/core/configuration.ts';
 import { type Entry, entryAt, lastIndex, lastTerm } from '#raft/core/log.ts';
@@ -377,6 +377,9 @@ const CLAIMS: Readonly<Record<SuggestionId, (trial: Trial) => void>> = {
   share: expectSomethingToTell,
 };
 
+/** In this run, a removed server reaches a majority of its outdated configuration. */
+const REMOVED_SERVER_SEED = 963;
+
 test('in random states, every suggestion is accepted and its label is true', { tags: ['slow'] }, () => {
   const reached = new Set<string>();
   function check(before: World, run: Run, place: string, page = {}): readonly TableSuggestion[] {
@@ -395,7 +398,7 @@ test('in random states, every suggestion is accepted and its label is true', { t
   }
 
   // Each rule is off in some runs. The other runs change the membership and the options more often.
-  for (let seed = 1; seed <= scaledCaseCount(3 * DISABLED_RULE_IDS.length); seed++) {
+  for (const seed of [...seedsFor(3 * DISABLED_RULE_IDS.length), REMOVED_SERVER_SEED]) {
     const states: World[] = [];
     const options = { steps: 12, onStep: (world: World) => void states.push(forkWorld(world)) };
     const extraDisabledRules = [DISABLED_RULE_IDS[Math.floor(seed / 3) % DISABLED_RULE_IDS.length]!];
@@ -418,6 +421,7 @@ test('in random states, every suggestion is accepted and its label is true', { t
       advanceTo(world, world.now + random(600 * MS));
     }
   }
+  if (!HAS_ALL_DEFAULT_SEEDS) return;
   expect([...reached].sort()).toEqual(Object.keys(CLAIMS).sort());
   expect(acceptedWriteCount).toBeGreaterThan(20);
 });

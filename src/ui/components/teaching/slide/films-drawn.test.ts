@@ -12,6 +12,8 @@ import { LESSONS } from '#content/lessons/index.ts';
 import { slidesOf } from '#content/lessons/slides.ts';
 import type { Lesson } from '#content/lessons/types.ts';
 import { findLibraryScenario, SCENARIO_LIBRARY } from '#content/scenarios/index.ts';
+import { IS_FULL_RUN } from '#dev/testing/cases.ts';
+import { sweptLessons, sweptScenarios } from '#dev/testing/release/swept-content.ts';
 import { memoize } from '#figures/film/memoize.ts';
 import { arrivalOf, departureOf, mix } from '#figures/film/playhead.ts';
 import type { Flight } from '#figures/film/types.ts';
@@ -132,13 +134,16 @@ const findingsInStory = memoize(async (scenario: (typeof SCENARIO_LIBRARY)[numbe
 });
 
 describe('every frame of the rows is true', () => {
-  test.each(LESSONS)('in the lesson $id', async (lesson) => expect(faultsInFilm(await filmOf(lesson))).toEqual([]));
-  test.each(SCENARIO_LIBRARY)('in the story $name', async (scenario) =>
+  test.each(sweptLessons({ offset: 1 }))('in the lesson $id', async (lesson) =>
+    expect(faultsInFilm(await filmOf(lesson))).toEqual([]),
+  );
+  test.each(sweptScenarios({ offset: 1 }))('in the story $name', async (scenario) =>
     expect((await findingsInStory(scenario)).faults).toEqual([]),
   );
 });
 
-test(
+// The shares are those of the whole library.
+test.runIf(IS_FULL_RUN)(
   'most Nexts of the built-in stories move something, and leave the servers in place',
   { tags: ['slow'], timeout: 600_000 },
   async () => {

@@ -4,10 +4,9 @@
  */
 import { describe, expect, test } from 'vitest';
 import { lessonFromScenario } from '#content/lessons/from-scenario.ts';
-import { LESSONS } from '#content/lessons/index.ts';
 import { slidesOf } from '#content/lessons/slides.ts';
 import type { Lesson } from '#content/lessons/types.ts';
-import { SCENARIO_LIBRARY } from '#content/scenarios/index.ts';
+import { sweptLessons, sweptScenarios } from '#dev/testing/release/swept-content.ts';
 import { illegibleTextsIn, type Parts, readServers, wordsOfPart } from '#figures/testing/drawn-still.ts';
 import { type ClusterFacts, factsOf } from '#figures/testing/run-facts.ts';
 import { contradictionsIn } from '#figures/testing/still-contradictions.ts';
@@ -89,9 +88,11 @@ async function faultsIn(lesson: Lesson): Promise<readonly string[]> {
 }
 
 describe('each logs view is legible and true, and has the fields in its focus', () => {
-  test.each(LESSONS)('in the lesson $id', async (lesson) => expect(await faultsIn(lesson)).toEqual([]));
+  test.each(sweptLessons({ offset: 2 }))('in the lesson $id', async (lesson) =>
+    expect(await faultsIn(lesson)).toEqual([]),
+  );
 
-  test.each(SCENARIO_LIBRARY)('in the scenario $name', async ({ text }) => {
+  test.each(sweptScenarios({ offset: 2 }))('in the scenario $name', async ({ text }) => {
     const scenario = (await loadRun({ text }))!;
     expect(await faultsIn(lessonFromScenario(scenario, text, scenario.result)!)).toEqual([]);
   });

@@ -1,12 +1,12 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import { scaledCaseCount } from '#dev/testing/cases.ts';
+import { sampledCaseCount } from '#dev/testing/cases.ts';
 import { checkRun } from '../../checks/check-run.ts';
 import { readStateLines } from '../../testing/read-state-lines.ts';
 import { printStateLines, type SimulatedState, simulateStates } from '../../testing/simulated-state-lines.ts';
 
 const RUNS_PER_TEST = 100;
-const FIRST_SEEDS = Array.from({ length: scaledCaseCount(10) }, (_, i) => 1 + i * RUNS_PER_TEST);
+const FIRST_SEEDS = Array.from({ length: sampledCaseCount(10) }, (_, i) => 1 + i * RUNS_PER_TEST);
 
 /** Returns the number of runs, after checking that none has a finding. */
 function countCleanRuns(files: Record<string, string[]>, label: string): number {

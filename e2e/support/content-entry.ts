@@ -1,0 +1,3 @@
+/** Only Vite can import the files of scenarios, so tests get this module from `importContent`. */
+export { LESSONS } from '#content/lessons/index.ts';
+export { sweptLessons, sweptScenarios } from '#dev/testing/release/swept-content.ts';
