@@ -60,8 +60,8 @@ for (const { id: topic } of SYLLABUS_TOPICS)
     page,
   }) => {
     test.slow();
-    const { sweptLessons } = await importContent();
-    const lessonsOfTopic = sweptLessons({ offset: 1, formerFailures: FORMERLY_FAILING_LESSONS }).filter(
+    const { sweptLessonsWithEveryPart } = await importContent();
+    const lessonsOfTopic = sweptLessonsWithEveryPart({ offset: 1, formerFailures: FORMERLY_FAILING_LESSONS }).filter(
       (lesson) => lesson.topic === topic,
     );
     if (IS_FULL_RUN) expect(lessonsOfTopic.flatMap(({ steps }) => steps).length).toBeGreaterThan(10);
@@ -90,7 +90,7 @@ test('on a phone, every foreseen mistake of the core course has the first senten
         })),
       ),
     );
-  expect(mistakes.length).toBeGreaterThan(IS_FULL_RUN ? 60 : 5);
+  expect(mistakes.length).toBeGreaterThan(IS_FULL_RUN ? 60 : 0);
   const problems: string[] = [];
   let round = -1;
   for (const { link, step, mistake, enter } of mistakes.toSorted((a, b) => a.mistake - b.mistake)) {

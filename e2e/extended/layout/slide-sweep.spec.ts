@@ -30,8 +30,10 @@ for (const { id: topic } of SYLLABUS_TOPICS)
     page,
   }) => {
     test.slow();
-    const { sweptLessons } = await importContent();
-    const lessons = sweptLessons({ formerFailures: FORMER_FAILURES }).filter((lesson) => lesson.topic === topic);
+    const { sweptLessonsWithEveryPart } = await importContent();
+    const lessons = sweptLessonsWithEveryPart({ formerFailures: FORMER_FAILURES }).filter(
+      (lesson) => lesson.topic === topic,
+    );
     if (IS_FULL_RUN) expect(lessons.flatMap(slideIdsOf).length).toBeGreaterThan(10);
     test.skip(lessons.length === 0, 'The sample has no lesson on this topic.');
     const problems: string[] = [];

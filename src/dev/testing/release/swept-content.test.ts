@@ -5,7 +5,13 @@ import { version } from '../../../../package.json';
 import { IS_FULL_RUN } from '../cases.ts';
 import { CURRENT_DIGESTS, digestOfLesson, hasChangedSinceRelease } from './digests.ts';
 import released from './released-digests.json' with { type: 'json' };
-import { sweptLessons, sweptScenarios, sweptSearches } from './swept-content.ts';
+import {
+  picturePartsOf,
+  sweptLessons,
+  sweptLessonsWithEveryPart,
+  sweptScenarios,
+  sweptSearches,
+} from './swept-content.ts';
 
 test('the recorded digests are those of the current version, so a release must record its own with -u', async () => {
   const record = released.version === version ? released : { version, digests: CURRENT_DIGESTS };
@@ -52,6 +58,15 @@ describe.skipIf(IS_FULL_RUN)('a sweep', () => {
     releasedDigests[`lesson/${LESSONS[2]!.id}`] = releasedDigests[`scenario/${SCENARIO_LIBRARY[4]!.name}`] = digest;
     expect(sweptLessons().slice(0, 3)).toEqual([0, 2, 5].map((i) => LESSONS[i]));
     expect(sweptScenarios().slice(0, 3)).toEqual([0, 4, 5].map((i) => SCENARIO_LIBRARY[i]));
+  });
+
+  test('of layouts visits each kind of picture, such as the safety argument, but not each lesson', () => {
+    const partsIn = (lessons: typeof LESSONS) => new Set(lessons.flatMap(picturePartsOf));
+    const swept = sweptLessonsWithEveryPart();
+    expect(partsIn(swept)).toContain('argument');
+    expect(partsIn(swept)).toEqual(partsIn(LESSONS));
+    expect(swept).toEqual(expect.arrayContaining([...sweptLessons()]));
+    expect(swept.length).toBeLessThan(LESSONS.length / 2);
   });
 
   test('runs every search once Raft or the model checker has changed', () => {

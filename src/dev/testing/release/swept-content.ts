@@ -1,5 +1,6 @@
 /** The lessons and scenarios that a sweep visits: its fixed sample, and all that have changed since the last release. */
 import { type Lesson, LESSONS } from '#content/lessons/index.ts';
+import { slidesOf } from '#content/lessons/slides.ts';
 import { type LibraryScenario, SCENARIO_LIBRARY } from '#content/scenarios/index.ts';
 import { sampleOf } from '../cases.ts';
 import { hasChangedSinceRelease } from './digests.ts';
@@ -26,8 +27,32 @@ function sweep<Content>(
   });
 }
 
+/** Each of these has its own code for drawing. */
+export const picturePartsOf = (lesson: Lesson): readonly string[] =>
+  slidesOf(lesson).flatMap(({ focus, figure, comparison, question }) =>
+    [
+      ...focus.views,
+      ...(focus.fields ?? []),
+      focus.argument && 'argument',
+      comparison && 'comparison',
+      figure,
+      question && `${question.prompt.kind} question`,
+    ].filter((part) => typeof part === 'string'),
+  );
+
 export const sweptLessons = (sample: Sample = {}): readonly Lesson[] =>
   sweep('lesson', LESSONS, ({ id }) => id, sample);
+
+/** Adds lessons until each kind of view, field and question occurs, so that a change to its drawing is seen. */
+export function sweptLessonsWithEveryPart(sample: Sample = {}): readonly Lesson[] {
+  const swept = sweptLessons(sample);
+  const seenParts = new Set(swept.flatMap(picturePartsOf));
+  return LESSONS.filter((lesson) => {
+    const newParts = picturePartsOf(lesson).filter((part) => !seenParts.has(part));
+    for (const part of newParts) seenParts.add(part);
+    return newParts.length > 0 || swept.includes(lesson);
+  });
+}
 
 export const sweptScenarios = (sample: Sample = {}): readonly LibraryScenario[] =>
   sweep('scenario', SCENARIO_LIBRARY, ({ name }) => name, sample);
