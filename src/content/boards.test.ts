@@ -33,8 +33,7 @@ const BOARDS = new Map([...lessonBoards(), ...levelBoards()]);
 const SWEPT_BOARDS = sampleOf([...BOARDS.keys()], {
   isRequired(name) {
     const [lessonId, stepId] = name.split('/');
-    const isLevel = levelBoards().some(([levelName]) => levelName === name);
-    return hasChangedSinceRelease(isLevel ? `level/${stepId}` : `lesson/${lessonId}`);
+    return hasChangedSinceRelease(lessonId === 'break-it' ? `level/${stepId}` : `lesson/${lessonId}`);
   },
 });
 

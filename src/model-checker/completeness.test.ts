@@ -4,7 +4,7 @@
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
-import { scaledCaseCount } from '#dev/testing/cases.ts';
+import { IS_FULL_RUN, sampledCaseCount, scaledCaseCount } from '#dev/testing/cases.ts';
 import { DISABLED_RULE_IDS, type DisabledRuleId } from '#raft/disabled-rules/index.ts';
 import { createRandomSource, pickRandom } from '#sim/random-runs/random-source.ts';
 import { SUPPORTED_CONDITIONS } from './supported-checks.ts';
@@ -61,7 +61,7 @@ test(
     const searchCounts = new Map<string, number>();
     const hasKindHappened = new Map(Object.keys(SUPPORTED_CONDITIONS).map((kind) => [kind, false]));
     const wrongAnswers: string[] = [];
-    for (let seed = 1; seed <= scaledCaseCount(60); seed++) {
+    for (let seed = 1; seed <= sampledCaseCount(60); seed++) {
       for (const testCase of casesOf(seed)) {
         const { query, circumstances, hasHappened, steps } = testCase;
         const kind = kindOf(query);
@@ -79,6 +79,6 @@ test(
       }
     }
     expect(wrongAnswers).toEqual([]);
-    expect([...hasKindHappened].filter(([, hasHappened]) => !hasHappened)).toEqual([]);
+    if (IS_FULL_RUN) expect([...hasKindHappened].filter(([, hasHappened]) => !hasHappened)).toEqual([]);
   },
 );

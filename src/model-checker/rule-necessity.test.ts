@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LEVELS } from '#content/break-it/levels.ts';
+import { sweptSearches } from '#dev/testing/release/swept-content.ts';
 import { checkHistory } from '#linearizability/index.ts';
 import { DISABLED_RULE_IDS } from '#raft/disabled-rules/index.ts';
 import { findLibraryScenario } from '#content/scenarios/index.ts';
@@ -12,7 +13,7 @@ import { checkQuery, findRun, replayFromStart } from './testing/queries.ts';
 
 const readFile = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-test.each(DISABLED_RULE_IDS)('%s: the search or example shows why the rule is needed', (rule) => {
+test.each(sweptSearches(DISABLED_RULE_IDS, 3))('%s: the search or example shows why the rule is needed', (rule) => {
   const necessity = getRuleNecessity(rule);
   if (necessity.kind !== 'search') {
     const example =

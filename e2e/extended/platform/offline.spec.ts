@@ -139,121 +139,117 @@ test('a run that a first visit has changed opens again without the server', WHOL
   await expect(page.getByRole('button', { name: /^S1, down/ })).toBeVisible();
 });
 
-test(
-  'presenting downloads the whole copy, and everything then works without the server',
-  WHOLE_SITE,
-  async ({ page, context }) => {
-    await page.goto(host.url + PAUSED_RUN_LINK);
-    await expect(new ClusterPage(page).server(5)).toBeVisible();
-    await new Presentation(page).startPresenting();
-    await expect
-      .poll(() => page.evaluate(() => caches.keys()), { timeout: DOWNLOAD_TIMEOUT_MS })
-      .toEqual([expect.stringMatching(/^raftarium http/)]);
-    await page.keyboard.press('ArrowRight');
-    expect(await readyNotice(page).count(), 'The notice waits until the presentation ends.').toBe(0);
-    await page.keyboard.press('F');
-    await expect(readyNotice(page)).toBeVisible();
-    await host.close();
-    const requestsBefore = host.requestCount();
+test('presenting downloads the whole copy, which works without the server', WHOLE_SITE, async ({ page, context }) => {
+  await page.goto(host.url + PAUSED_RUN_LINK);
+  await expect(new ClusterPage(page).server(5)).toBeVisible();
+  await new Presentation(page).startPresenting();
+  await expect
+    .poll(() => page.evaluate(() => caches.keys()), { timeout: DOWNLOAD_TIMEOUT_MS })
+    .toEqual([expect.stringMatching(/^raftarium http/)]);
+  await page.keyboard.press('ArrowRight');
+  expect(await readyNotice(page).count(), 'The notice waits until the presentation ends.').toBe(0);
+  await page.keyboard.press('F');
+  await expect(readyNotice(page)).toBeVisible();
+  await host.close();
+  const requestsBefore = host.requestCount();
 
-    await page.reload();
-    const cluster = new ClusterPage(page);
-    await expect(page.getByText(/Couldn’t check for updates/)).toBeVisible();
+  await page.reload();
+  const cluster = new ClusterPage(page);
+  await expect(page.getByText(/Couldn’t check for updates/)).toBeVisible();
+  await expect(cluster.server(5)).toBeVisible();
+  const clock = await cluster.clock.innerText();
+  await page.keyboard.press('ArrowRight');
+  await expect(cluster.clock).not.toHaveText(clock);
+
+  await test.step('Write Raft runs and tests code', async () => {
+    await page.evaluate(() => (location.hash = 'write-raft'));
+    await expect(page.getByRole('main', { name: 'Write Raft' })).toContainText('S3 starts');
+    await cluster.button('Test stage 1').click();
+    await expect(page.getByRole('tabpanel')).toContainText('Failed in stage 1');
+    await cluster.goToPage('Playground');
     await expect(cluster.server(5)).toBeVisible();
-    const clock = await cluster.clock.innerText();
-    await page.keyboard.press('ArrowRight');
-    await expect(cluster.clock).not.toHaveText(clock);
+  });
 
-    await test.step('Write Raft runs and tests code', async () => {
-      await page.evaluate(() => (location.hash = 'write-raft'));
-      await expect(page.getByRole('main', { name: 'Write Raft' })).toContainText('S3 starts');
-      await cluster.button('Test stage 1').click();
-      await expect(page.getByRole('tabpanel')).toContainText('Failed in stage 1');
-      await cluster.goToPage('Playground');
-      await expect(cluster.server(5)).toBeVisible();
-    });
-
-    await test.step('lazily loaded code is available, including the worker’s', async () => {
-      await page.keyboard.press('s');
-      await expect(page.getByRole('dialog')).toBeVisible();
-      await page.keyboard.press('Escape');
-      await expect(page.getByRole('dialog')).toHaveCount(0);
-      await page.keyboard.press('Shift+S');
-      await expect(page.getByRole('link', { name: /^Why replicate a service/ })).toBeVisible();
-      await page.keyboard.press('Escape');
-      await expect(cluster.server(5)).toBeVisible();
-      await page.keyboard.press('u');
-      await expect(page.getByRole('tabpanel', { name: 'Settings' })).toContainText('RequestVote');
-      await page.keyboard.press('e');
-      await expect(page.getByRole('region', { name: /space-time/i }).first()).toBeVisible();
-      const missingPaths = await page.evaluate(async () => {
-        const results = await Promise.all(
-          ['manifest.webmanifest', 'scenario.schema.json', 'icon-192.png', 'index.html', './?embed'].map((path) =>
-            fetch(path).then(
-              ({ ok }) => (ok ? '' : path),
-              () => path,
-            ),
+  await test.step('lazily loaded code is available, including the worker’s', async () => {
+    await page.keyboard.press('s');
+    await expect(page.getByRole('dialog')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    await page.keyboard.press('Shift+S');
+    await expect(page.getByRole('link', { name: /^Why replicate a service/ })).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(cluster.server(5)).toBeVisible();
+    await page.keyboard.press('u');
+    await expect(page.getByRole('tabpanel', { name: 'Settings' })).toContainText('RequestVote');
+    await page.keyboard.press('e');
+    await expect(page.getByRole('region', { name: /space-time/i }).first()).toBeVisible();
+    const missingPaths = await page.evaluate(async () => {
+      const results = await Promise.all(
+        ['manifest.webmanifest', 'scenario.schema.json', 'icon-192.png', 'index.html', './?embed'].map((path) =>
+          fetch(path).then(
+            ({ ok }) => (ok ? '' : path),
+            () => path,
           ),
-        );
-        return results.filter(Boolean);
-      });
-      expect(missingPaths).toEqual([]);
+        ),
+      );
+      return results.filter(Boolean);
     });
+    expect(missingPaths).toEqual([]);
+  });
 
-    await test.step('the articles open, with their worksheets', async () => {
-      await page.evaluate(() => (location.hash = 'learn'));
-      const [articles] = await Promise.all([
-        context.waitForEvent('page'),
-        page.getByRole('link', { name: 'Read as articles' }).click(),
-      ]);
-      await articles
-        .getByRole('link', { name: /^Log Matching/ })
-        .first()
-        .click();
-      await expect(articles.getByRole('checkbox', { name: /worksheet/i })).toBeVisible();
-      await articles.close();
-    });
+  await test.step('the articles open, with their worksheets', async () => {
+    await page.evaluate(() => (location.hash = 'learn'));
+    const [articles] = await Promise.all([
+      context.waitForEvent('page'),
+      page.getByRole('link', { name: 'Read as articles' }).click(),
+    ]);
+    await articles
+      .getByRole('link', { name: /^Log Matching/ })
+      .first()
+      .click();
+    await expect(articles.getByRole('checkbox', { name: /worksheet/i })).toBeVisible();
+    await articles.close();
+  });
 
-    await test.step('Search finds a section of the manual', async () => {
-      await page.keyboard.press('/');
-      await page.getByRole('combobox', { name: 'Search' }).fill('offline use');
-      await expect(page.getByRole('option', { name: /^Hosting.*Offline/ })).toBeVisible();
-      await page.keyboard.press('Escape');
-    });
+  await test.step('Search finds a section of the manual', async () => {
+    await page.keyboard.press('/');
+    await page.getByRole('combobox', { name: 'Search' }).fill('offline use');
+    await expect(page.getByRole('option', { name: /^Hosting.*Offline/ })).toBeVisible();
+    await page.keyboard.press('Escape');
+  });
 
-    await test.step('the manual opens from Help, and is accessible', async () => {
-      await cluster.goToPage('Help');
-      const [manual] = await Promise.all([
-        context.waitForEvent('page'),
-        page.getByRole('link', { name: /^Manual/ }).click(),
-      ]);
-      await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Raftarium');
-      await expect(manual.getByRole('img').last()).not.toHaveJSProperty('naturalWidth', 0);
-      await manual.getByRole('navigation').getByRole('link', { name: 'Architecture' }).click();
-      await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Architecture');
-      await expectAccessible(manual);
-      await manual.setViewportSize({ width: 390, height: 844 });
-      expect(await manual.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-      await manual.close();
-    });
+  await test.step('the manual opens from Help, and is accessible', async () => {
+    await cluster.goToPage('Help');
+    const [manual] = await Promise.all([
+      context.waitForEvent('page'),
+      page.getByRole('link', { name: /^Manual/ }).click(),
+    ]);
+    await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Raftarium');
+    await expect(manual.getByRole('img').last()).not.toHaveJSProperty('naturalWidth', 0);
+    await manual.getByRole('navigation').getByRole('link', { name: 'Architecture' }).click();
+    await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Architecture');
+    await expectAccessible(manual);
+    await manual.setViewportSize({ width: 390, height: 844 });
+    expect(await manual.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+    await manual.close();
+  });
 
-    await test.step('a sample log opens', async () => {
-      await cluster.goToPage('Your Raft');
-      await expect(page.getByText('raftarium test --starter python', { exact: true })).toBeVisible();
-      await page.getByRole('link', { name: 'Open Consul' }).click();
-      await expect(page.getByRole('region', { name: 'Diagnosis' })).toBeVisible();
-      await page.keyboard.press('Escape');
-      await expect(page.getByRole('region', { name: /space-time/i }).first()).toBeVisible();
-    });
+  await test.step('a sample log opens', async () => {
+    await cluster.goToPage('Your Raft');
+    await expect(page.getByText('raftarium test --starter python', { exact: true })).toBeVisible();
+    await page.getByRole('link', { name: 'Open Consul' }).click();
+    await expect(page.getByRole('region', { name: 'Diagnosis' })).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('region', { name: /space-time/i }).first()).toBeVisible();
+  });
 
-    await test.step('the presentation and the notes window open', async () => {
-      await new Presentation(page).startPresenting();
-      const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('Shift+N')]);
-      await expect(notes.getByRole('button', { name: 'Blank screen' })).toBeVisible();
-    });
-    expect(host.requestCount()).toBe(requestsBefore);
-  },
-);
+  await test.step('the presentation and the notes window open', async () => {
+    await new Presentation(page).startPresenting();
+    const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('Shift+N')]);
+    await expect(notes.getByRole('button', { name: 'Blank screen' })).toBeVisible();
+  });
+  expect(host.requestCount()).toBe(requestsBefore);
+});
 
 test('an update installs atomically, is offered, and applies only to the tab that accepts it', async ({
   page,

@@ -1,5 +1,6 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest';
+import { sweptSearches } from '#dev/testing/release/swept-content.ts';
 import { defaultOptions, type DisabledRuleId, serverFromSpec } from '#raft/index.ts';
 import type { CommitGhostState } from '../engine/setup/commit-ghost.ts';
 import type { ModelStep } from '../engine/model/types.ts';
@@ -20,11 +21,13 @@ describe('invariant claims', () => {
   const firstViolatedInvariant = (step: ModelStep<CommitGhostState>): string | undefined =>
     step.after === step.before ? undefined : invariants.find(([, { isViolatedBy }]) => isViolatedBy(step))?.[0];
 
-  test.each([
+  const BOUNDS = [
     ['the four terms that Figure 8 needs', { term: 4, maxLogLength: 1 }],
     ['three terms and two entries', { term: 3, maxLogLength: 2, steps: 11 }],
     ['one delayed message', { term: 2, maxLogLength: 1, messagesInFlight: 1, steps: 11 }],
-  ])('no run violates an invariant with %s', (_, bounds) => {
+  ] as const;
+
+  test.each(sweptSearches(BOUNDS, 1))('no run violates an invariant with %s', (_, bounds) => {
     const { run } = runStandaloneSearch({
       initialCluster,
       bounds: { ...extendedBounds(bounds), partialBatches: true },

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { DISABLED_RULE_IDS, type DisabledRuleId, DISABLED_RULES } from '#raft/disabled-rules/index.ts';
 import { RULES } from '#raft/catalog/index.ts';
-import { scaledCaseCount } from '#dev/testing/cases.ts';
+import { sampledCaseCount } from '#dev/testing/cases.ts';
 import { expectEqual } from '#dev/testing/expect-equal.ts';
 import { describeEvent } from '#history/index.ts';
 import { commandDefinition, createWorld, executeCommand, type SimEvent, processNextEvent } from '#sim/index.ts';
@@ -77,5 +77,5 @@ test.each(MEMBERSHIP_RULES)('%s: reports the rule as violated exactly when a ser
 );
 
 test.each(MEMBERSHIP_RULES)('%s: the same holds in more runs', { tags: ['slow'] }, (rule) =>
-  checkReports(rule, 13, scaledCaseCount(30)),
+  checkReports(rule, 13, sampledCaseCount(30)),
 );

@@ -6,7 +6,7 @@
  */
 import { expect, test, vi } from 'vitest';
 import type { Entry } from '#raft/core/log.ts';
-import { scaledCaseCount } from '#dev/testing/cases.ts';
+import { sampledCaseCount } from '#dev/testing/cases.ts';
 import { advanceTo, createWorld, defaultRun, executeCommand, messagesInFlight, type World } from '../index.ts';
 import { createRandomSource, pickRandom, type RandomSource } from '../random-runs/random-source.ts';
 import { SETTING_HANDLERS } from './settings.ts';
@@ -75,7 +75,7 @@ function exchange(
 const SEEDS_PER_TEST = 200;
 const seedsFrom = (firstSeed: number) => Array.from({ length: SEEDS_PER_TEST }, (_, i) => firstSeed + i);
 
-test.each(Array.from({ length: scaledCaseCount(2) }, (_, i) => 1 + i * SEEDS_PER_TEST))(
+test.each(Array.from({ length: sampledCaseCount(2) }, (_, i) => 1 + i * SEEDS_PER_TEST))(
   'every accepted switch of configurationAtApply is safe (seeds from %i)',
   { tags: ['slow'] },
   (firstSeed) => expect(seedsFrom(firstSeed).filter((seed) => !isSafe(seed))).toEqual([]),

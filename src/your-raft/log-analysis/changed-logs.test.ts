@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import { FIRST_SEED, scaledCaseCount } from '#dev/testing/cases.ts';
+import { scaledCaseCount, seedsFor } from '#dev/testing/cases.ts';
 import { type KnownFormat, type Trial, tryChanges } from './testing/changed-logs.ts';
 import { LOG_WRITERS } from './testing/known-logs.ts';
 
@@ -12,7 +12,7 @@ test.each(Object.keys(LOG_WRITERS) as KnownFormat[])(
   { timeout: scaledCaseCount(120_000) },
   async (format) => {
     const trials: (Trial & { seed: number })[] = [];
-    for (let seed = FIRST_SEED; seed < FIRST_SEED + scaledCaseCount(100); seed++)
+    for (const seed of seedsFor(100))
       for (const trial of await tryChanges(format, seed)) trials.push({ ...trial, seed, files: {} });
     const wrong = trials.filter((trial) => hasAnswer(trial) && trial.verdict !== trial.expected);
     expect(wrong.map(({ seed, changes, verdict }) => `seed ${seed}, ${changes.join(' and ')}: ${verdict}`)).toEqual([]);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { sampleOf } from '#dev/testing/cases.ts';
 import { shownHistory } from '#history/branches/branch.ts';
 import { playRandomSteps } from '#history/testing/random-steps.ts';
 import { stateHash } from '#sim/index.ts';
@@ -100,7 +101,7 @@ test('captions, questions and the other texts read back', () => {
   expect(scenarioOf(printStory(scenario))).toEqual(scenario);
 });
 
-test.each([0, 1, 2, 3])(
+test.each(sampleOf([0, 1, 2, 3]))(
   'random runs print as text that plays to the same state: batch %i',
   { tags: ['slow'] },
   (batch) => {

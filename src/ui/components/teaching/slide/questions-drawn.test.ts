@@ -3,9 +3,8 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
 import { lessonFromScenario } from '#content/lessons/from-scenario.ts';
-import { LESSONS } from '#content/lessons/index.ts';
 import { slidesOf } from '#content/lessons/slides.ts';
-import { SCENARIO_LIBRARY } from '#content/scenarios/index.ts';
+import { sweptLessons, sweptScenarios } from '#dev/testing/release/swept-content.ts';
 import { SlideView } from './SlideView.tsx';
 import { createSceneLoader, loadRun } from './testing/lesson-scenes.ts';
 import { drawnTokens, findMessageMentions, findStateMentions, findUndrawn } from './testing/mentions.ts';
@@ -58,12 +57,12 @@ async function findProblems(lesson: Lesson): Promise<string[]> {
 }
 
 describe('everything that a question mentions is drawn', { tags: ['slow'] }, () => {
-  test.each(LESSONS)('in the lesson $id', async (lesson) => {
+  test.each(sweptLessons())('in the lesson $id', async (lesson) => {
     const problems = await findProblems(lesson);
     expect(problems, problems.join('; ')).toEqual([]);
   });
 
-  test.each(SCENARIO_LIBRARY)('in the scenario $name', async ({ text }) => {
+  test.each(sweptScenarios())('in the scenario $name', async ({ text }) => {
     const scenario = (await loadRun({ text }))!;
     const problems = await findProblems(lessonFromScenario(scenario, text, scenario.result)!);
     expect(problems, problems.join('; ')).toEqual([]);
