@@ -1,9 +1,10 @@
 /** Checks the rules about commitIndex that need only one server's lines. */
 import type { Index } from '#raft/core/types.ts';
 import type { Observation, ObservedLog, ServerKey } from '../observation.ts';
-import { termIn } from '../observed-log.ts';
+import { lastIndexOf, termIn } from '../observed-log.ts';
 import type { CheckContext } from './context.ts';
 import { committedIndexIn, differencePhrase, entryPhrase, firstLostIndex } from './log-comparison.ts';
+import { mayFollowMissingRestart } from './unsaved-lines.ts';
 
 export function checkCommittedEntriesRemain({ run, forEachLine, nameOf, cite, report }: CheckContext): void {
   // A restart resets commitIndex, so `index` is its highest value, last shown at `position`. `log` is the latest log.
@@ -15,9 +16,14 @@ export function checkCommittedEntriesRemain({ run, forEachLine, nameOf, cite, re
     const lostIndex = committed === undefined ? Infinity : firstLostIndex(committed.log, log);
     if (committed !== undefined && lostIndex <= committed.index) {
       const earlierLog = run.observations[committed.position]!.log!;
+      const mayHaveLostUnsavedCopy =
+        mayNotBePersisted === false &&
+        lostIndex > lastIndexOf(log) &&
+        (observation.commitIndex ?? 0) <= log.snapshotIndex &&
+        mayFollowMissingRestart(run, position, (line) => line.log !== undefined && lastIndexOf(line.log) >= lostIndex);
       report({
         check: 'committedEntriesRemain',
-        isProven: true,
+        isProven: !mayHaveLostUnsavedCopy,
         headline: `${nameOf(server)} lost committed entry ${lostIndex}`,
         servers: [server],
         term,

@@ -78,7 +78,8 @@ function explainByEarlierReports(context: CheckContext, report: Report, reports:
 function adviceFor({ run }: CheckContext, { check, isProven, advice = LOG_CHECKS[check].advice }: Report): string {
   if (check === 'commitIndexNeverDecreases' || check in RPC_RULES || run.format === 'eventLines') return advice;
   if (run.format === 'stateLines' || run.format === 'recording') {
-    const otherHarmlessCase = check === 'termNeverDecreases' ? '' : ', or if votedFor only records the known leader';
+    const isAboutVote = check !== 'termNeverDecreases' && check !== 'committedEntriesRemain';
+    const otherHarmlessCase = isAboutVote ? ', or if votedFor only records the known leader' : '';
     return isProven
       ? advice
       : `This is harmless if the earlier line was printed before it was persisted${otherHarmlessCase}. ${advice}`;

@@ -19,11 +19,13 @@ export function canCrashUndo(lines: readonly Observation[], later: Observation):
       ? lines.length <= MAX_LOST_LINES_WITHOUT_TIMES
       : last.time - first.time <= MAX_WRITE_TIME_MS;
   const highestKeptIndex = later.log ? lastIndexOf(later.log) : later.term! > 0 ? Infinity : 0;
-  // A leader's term was on disk before it asked for votes, and a committed entry must also survive a restart.
+  const marksSavedLines = later.mayNotBePersisted === false;
+  // A leader's term was on disk before it asked for votes. So is a committed entry, unless the lines say otherwise: a
+  // follower can learn that an entry is committed while it is still writing its own copy.
   const wasSaved = (line: Observation): boolean =>
     line.mayNotBePersisted === false ||
     (line.role === 'leader' && (line.term! > later.term! || line.votedFor !== later.votedFor)) ||
-    line.commitIndex! > highestKeptIndex;
+    (line.commitIndex! > highestKeptIndex && !marksSavedLines);
   return isRecent && !lines.some(wasSaved);
 }
 

@@ -10,7 +10,7 @@ import type { ObservedRpc } from '../observed-rpc.ts';
 
 /** Why a warning about state lines may be no violation, with the checks that each doubt concerns. */
 const UNSAVED_CHANGE = {
-  checks: ['termNeverDecreases', 'oneVotePerTerm'],
+  checks: ['termNeverDecreases', 'oneVotePerTerm', 'committedEntriesRemain'],
   text: 'A crash may have undone a change that was not on disk yet.',
   advice: 'Add "persisted":true to each line whose state is on disk.',
 };
