@@ -38,8 +38,9 @@ describe('a follower restarts without an entry that it knew to be committed', ()
       ]),
     );
 
-  test('is not accused if only its other lines say that they are persisted', async () => {
-    expect(await verdictWith({}, {})).not.toBe('violated');
+  test('gets no answer if only its other lines say that they are persisted', async () => {
+    for (const laterFields of [{}, { commitIndex: 0 }])
+      expect(await verdictWith({}, laterFields)).not.toBeOneOf(['violated', 'noViolationFound']);
     const trials = await tryChanges('stateLines', 854_032);
     expect(trials.filter((trial) => hasAnswer(trial) && trial.verdict !== trial.expected)).toEqual([]);
   });

@@ -16,11 +16,14 @@ export function checkCommittedEntriesRemain({ run, forEachLine, nameOf, cite, re
     const lostIndex = committed === undefined ? Infinity : firstLostIndex(committed.log, log);
     if (committed !== undefined && lostIndex <= committed.index) {
       const earlierLog = run.observations[committed.position]!.log!;
+      // A follower can learn that an entry is committed while it is still writing its own copy.
       const mayHaveLostUnsavedCopy =
         mayNotBePersisted === false &&
         lostIndex > lastIndexOf(log) &&
         (observation.commitIndex ?? 0) <= log.snapshotIndex &&
-        mayFollowMissingRestart(run, position, (line) => line.log !== undefined && lastIndexOf(line.log) >= lostIndex);
+        mayFollowMissingRestart(run, position, (line) => line.log !== undefined && lastIndexOf(line.log) >= lostIndex, {
+          mayLoseCommitted: true,
+        });
       report({
         check: 'committedEntriesRemain',
         isProven: !mayHaveLostUnsavedCopy,

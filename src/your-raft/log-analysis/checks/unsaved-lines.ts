@@ -11,7 +11,11 @@ export const MAX_LOST_LINES = 32;
 const MAX_LOST_LINES_WITHOUT_TIMES = 2;
 
 /** Whether a server can print `later` after a crash has undone `lines`, which are its last ones before the crash. */
-export function canCrashUndo(lines: readonly Observation[], later: Observation): boolean {
+export function canCrashUndo(
+  lines: readonly Observation[],
+  later: Observation,
+  { mayLoseCommitted = false } = {},
+): boolean {
   const [first, last] = [lines[0], lines.at(-1)];
   if (first === undefined || last === undefined || lines.length > MAX_LOST_LINES) return false;
   const isRecent =
@@ -19,13 +23,11 @@ export function canCrashUndo(lines: readonly Observation[], later: Observation):
       ? lines.length <= MAX_LOST_LINES_WITHOUT_TIMES
       : last.time - first.time <= MAX_WRITE_TIME_MS;
   const highestKeptIndex = later.log ? lastIndexOf(later.log) : later.term! > 0 ? Infinity : 0;
-  const marksSavedLines = later.mayNotBePersisted === false;
-  // A leader's term was on disk before it asked for votes. So is a committed entry, unless the lines say otherwise: a
-  // follower can learn that an entry is committed while it is still writing its own copy.
+  // A leader's term was on disk before it asked for votes, and a committed entry must also survive a restart.
   const wasSaved = (line: Observation): boolean =>
     line.mayNotBePersisted === false ||
     (line.role === 'leader' && (line.term! > later.term! || line.votedFor !== later.votedFor)) ||
-    (line.commitIndex! > highestKeptIndex && !marksSavedLines);
+    (!mayLoseCommitted && line.commitIndex! > highestKeptIndex);
   return isRecent && !lines.some(wasSaved);
 }
 
@@ -37,6 +39,7 @@ export function mayFollowMissingRestart(
   { format, observations, isLiteral }: ObservedRun,
   position: number,
   isUndone: (line: Observation) => boolean,
+  { mayLoseCommitted = false } = {},
 ): boolean {
   if (format !== 'stateLines' || isLiteral) return false;
   const later = observations[position]!;
@@ -47,5 +50,5 @@ export function mayFollowMissingRestart(
     if (isUndone(line)) undoneLines.unshift(line);
     else if (undoneLines.length > 0) break;
   }
-  return canCrashUndo(undoneLines, later);
+  return canCrashUndo(undoneLines, later, { mayLoseCommitted });
 }
